@@ -36,20 +36,20 @@ public record Census(
 
     /// Creates statistics for an explicit search.
     public Census(
-            long distinct,
-            long generated,
+            long distinctStates,
+            long generatedStates,
             int depth,
-            long queued,
-            long cells,
+            long queuedStates,
+            long cachedResultCount,
             Duration elapsed,
             Identity identity,
             Footprint footprint) {
         this(
-                distinct,
-                generated,
+                distinctStates,
+                generatedStates,
                 depth,
-                queued,
-                cells,
+                queuedStates,
+                cachedResultCount,
                 elapsed,
                 identity,
                 footprint,
@@ -58,19 +58,25 @@ public record Census(
 
     /// Creates statistics for a symbolic search.
     ///
-    /// @param heap the heap usage in bytes
-    public static Census of(Symbolic symbolic, int depth, long cells, Duration elapsed, long heap) {
-        long distinct = symbolic.states.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+    /// @param heapBytes the heap usage in bytes
+    public static Census of(
+            Symbolic symbolicStats,
+            int depth,
+            long cachedResultCount,
+            Duration elapsed,
+            long heapBytes) {
+        long distinctStates =
+                symbolicStats.states.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
         return new Census(
-                distinct,
+                distinctStates,
                 0,
                 depth,
                 0,
-                cells,
+                cachedResultCount,
                 elapsed,
                 Identity.EXACT,
-                new Footprint(0, 0, 0, heap, 0),
-                Optional.of(symbolic));
+                new Footprint(0, 0, 0, heapBytes, 0),
+                Optional.of(symbolicStats));
     }
 
     /// Returns false if [#depth] is only a lower bound, because the search did not go by levels.
@@ -85,13 +91,18 @@ public record Census(
 
     /// Creates statistics for a search that uses fingerprints.
     public Census(
-            long distinct, long generated, int depth, long queued, long cells, Duration elapsed) {
+            long distinctStates,
+            long generatedStates,
+            int depth,
+            long queuedStates,
+            long cachedResultCount,
+            Duration elapsed) {
         this(
-                distinct,
-                generated,
+                distinctStates,
+                generatedStates,
                 depth,
-                queued,
-                cells,
+                queuedStates,
+                cachedResultCount,
                 elapsed,
                 Identity.FINGERPRINT,
                 Footprint.NONE);

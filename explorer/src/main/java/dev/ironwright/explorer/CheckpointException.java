@@ -5,21 +5,21 @@ public final class CheckpointException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean changed;
+    private final boolean isModelChanged;
 
     public CheckpointException(String message) {
         super(message);
-        changed = false;
+        isModelChanged = false;
     }
 
     public CheckpointException(String message, Throwable cause) {
         super(message, cause);
-        changed = false;
+        isModelChanged = false;
     }
 
-    private CheckpointException(boolean changed, String message) {
+    private CheckpointException(boolean isModelChanged, String message) {
         super(message);
-        this.changed = changed;
+        this.isModelChanged = isModelChanged;
     }
 
     /// Returns an exception for a checkpoint of a different or modified model.
@@ -28,14 +28,14 @@ public final class CheckpointException extends RuntimeException {
     }
 
     /// Returns the error for a checkpoint that does not match the current model.
-    public static CheckpointException modelChanged(String difference) {
+    public static CheckpointException modelChanged(String changeDescription) {
         return ofChange(
                 "the model has changed since the checkpoint: %s. Undo the change, or start a new check in another folder."
-                        .formatted(difference));
+                        .formatted(changeDescription));
     }
 
     /// Returns true if the checkpoint does not match the current model or options.
     public boolean isOfChange() {
-        return changed;
+        return isModelChanged;
     }
 }

@@ -32,13 +32,13 @@ public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims)
             String claim, long tuples, Map<String, Long> premises, boolean hiddenCopies) {
 
         /// Creates coverage with `hiddenCopies` set to false.
-        public ClaimCoverage(String claim, long tuples, Map<String, Long> premises) {
-            this(claim, tuples, premises, false);
+        public ClaimCoverage(String claimName, long bindingCount, Map<String, Long> premiseCounts) {
+            this(claimName, bindingCount, premiseCounts, false);
         }
 
         /// Creates coverage for a claim without premises.
-        public ClaimCoverage(String claim, long tuples) {
-            this(claim, tuples, Map.of());
+        public ClaimCoverage(String claimName, long bindingCount) {
+            this(claimName, bindingCount, Map.of());
         }
     }
 }

@@ -25,11 +25,11 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
     public String words() {
         var sentences = new ArrayList<String>();
         if (!leftOut.isEmpty()) {
-            var descriptions = leftOut.stream().map(LeftOut::words).collect(joining(", "));
+            var prunedDescriptions = leftOut.stream().map(LeftOut::describe).collect(joining(", "));
             sentences.add(
                     ("Pruned: %s. Claims were checked in these states, but their"
                                             + " successors were not")
-                                    .formatted(descriptions)
+                                    .formatted(prunedDescriptions)
                             + " explored.");
         }
         if (stopped > 0) {
@@ -42,12 +42,12 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
     }
 
     /// Returns a clause to follow "after 3 steps" for a violation in a pruned state, or an
-    /// empty string if `constraints` is empty.
-    public static String beyond(List<String> constraints) {
-        return constraints.isEmpty()
+    /// empty string if `constraintNames` is empty.
+    public static String beyond(List<String> constraintNames) {
+        return constraintNames.isEmpty()
                 ? ""
                 : ", in a state pruned by the constraint %s"
-                        .formatted(String.join(" and the constraint ", constraints));
+                        .formatted(String.join(" and the constraint ", constraintNames));
     }
 
     /// The number of states that one constraint pruned from the search.
@@ -56,7 +56,7 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
     /// @param atLeast true if the count is a lower bound, because the search was resumed
     public record LeftOut(String constraint, long states, boolean atLeast) {
 
-        private String words() {
+        private String describe() {
             return "%s%,d %s by the constraint %s"
                     .formatted(
                             atLeast ? "at least " : "",

@@ -19,67 +19,72 @@ import java.util.Optional;
 public record Forecast(double states, double low, double high, double share, List<String> growing) {
 
     /// The maximum number of growth rates in the fit.
-    private static final int MAX_FITTED_RATES = 6;
+    private static final int MAX_FITTED_GROWTH_RATES = 6;
 
     private static final int MIN_LEVELS = 6;
     private static final int MAX_LEVELS = 100_000;
     private static final double MAX_STATES = 1e18;
 
     /// The empirically calibrated width of the interval.
-    private static final double WIDTH = 0.82;
+    private static final double ERROR_MARGIN_SCALE = 0.82;
 
-    private static final double MIN_WIDTH = 0.6;
+    private static final double MIN_ERROR_MARGIN = 0.6;
 
     public Forecast {
         growing = List.copyOf(growing);
     }
 
     /// Creates an estimate without unbounded fields.
-    public Forecast(double states, double low, double high, double share) {
-        this(states, low, high, share, List.of());
+    public Forecast(
+            double estimatedStates, double lowerBound, double upperBound, double exploredFraction) {
+        this(estimatedStates, lowerBound, upperBound, exploredFraction, List.of());
     }
 
     /// Returns the estimate for a state space that is infinite because the given fields are
     /// unbounded.
-    public static Forecast endless(long statesFound, List<String> growing) {
+    public static Forecast endless(long statesFound, List<String> unboundedFields) {
         return new Forecast(
                 Double.POSITIVE_INFINITY,
                 (double) statesFound,
                 Double.POSITIVE_INFINITY,
                 0,
-                growing);
+                unboundedFields);
     }
 
     /// Estimates the size from the cumulative number of states at each level.
-    public static Optional<Forecast> ofTotals(List<Long> totals) {
-        var levels = new long[totals.size()];
-        for (int i = 0; i < levels.length; i++) {
-            levels[i] = totals.get(i) - (i == 0 ? 0 : totals.get(i - 1));
+    public static Optional<Forecast> ofTotals(List<Long> cumulativeStateCounts) {
+        var levelSizes = new long[cumulativeStateCounts.size()];
+        for (int i = 0; i < levelSizes.length; i++) {
+            levelSizes[i] =
+                    cumulativeStateCounts.get(i) - (i == 0 ? 0 : cumulativeStateCounts.get(i - 1));
         }
-        return of(levels);
+        return of(levelSizes);
     }
 
     /// Estimates the size from the sizes of the complete levels. Returns empty if there are
     /// fewer than six.
-    public static Optional<Forecast> of(long[] levels) {
-        if (levels.length < MIN_LEVELS) {
+    public static Optional<Forecast> of(long[] levelSizes) {
+        if (levelSizes.length < MIN_LEVELS) {
             return Optional.empty();
         }
         double statesFound = 0;
-        for (long level : levels) {
-            statesFound += level;
+        for (long levelSize : levelSizes) {
+            statesFound += levelSize;
         }
-        double states = statesFound + extrapolateRemaining(levels);
-        if (Double.isInfinite(states)) {
-            return Optional.of(new Forecast(states, statesFound, states, 0));
+        double estimatedStates = statesFound + estimateRemainingStates(levelSizes);
+        if (Double.isInfinite(estimatedStates)) {
+            return Optional.of(new Forecast(estimatedStates, statesFound, estimatedStates, 0));
         }
-        double errorFactor = Math.exp(WIDTH * (MIN_WIDTH + Math.log(states / statesFound)));
+        double errorFactor =
+                Math.exp(
+                        ERROR_MARGIN_SCALE
+                                * (MIN_ERROR_MARGIN + Math.log(estimatedStates / statesFound)));
         return Optional.of(
                 new Forecast(
-                        states,
-                        Math.max(statesFound, states / errorFactor),
-                        states * errorFactor,
-                        statesFound / states));
+                        estimatedStates,
+                        Math.max(statesFound, estimatedStates / errorFactor),
+                        estimatedStates * errorFactor,
+                        statesFound / estimatedStates));
     }
 
     /// Returns a clause that explains why the state space is infinite, if the cause is known.
@@ -94,34 +99,34 @@ public record Forecast(double states, double low, double high, double share, Lis
 
     /// Returns this estimate raised to at least the number of states already found.
     public Forecast atLeast(long statesFound) {
-        double estimate = Math.max(states, (double) statesFound);
+        double estimatedStates = Math.max(states, (double) statesFound);
         return new Forecast(
-                estimate,
+                estimatedStates,
                 Math.max(low, (double) statesFound),
                 Math.max(high, (double) statesFound),
-                Double.isInfinite(estimate) ? 0 : (double) statesFound / estimate,
+                Double.isInfinite(estimatedStates) ? 0 : (double) statesFound / estimatedStates,
                 growing);
     }
 
-    private static double extrapolateRemaining(long[] levels) {
-        int count = Math.min(MAX_FITTED_RATES, levels.length - 1);
-        int first = levels.length - count;
-        double meanLevel = first + (count - 1) / 2.0;
+    private static double estimateRemainingStates(long[] levelSizes) {
+        int fittedRateCount = Math.min(MAX_FITTED_GROWTH_RATES, levelSizes.length - 1);
+        int firstFittedLevel = levelSizes.length - fittedRateCount;
+        double meanLevel = firstFittedLevel + (fittedRateCount - 1) / 2.0;
         double meanGrowth = 0;
-        double slope = 0;
+        double growthSlope = 0;
         double sumOfSquares = 0;
-        for (int i = first; i < levels.length; i++) {
-            double growth = Math.log((double) levels[i] / levels[i - 1]);
-            meanGrowth += growth / count;
-            slope += growth * (i - meanLevel);
+        for (int i = firstFittedLevel; i < levelSizes.length; i++) {
+            double logGrowthRate = Math.log((double) levelSizes[i] / levelSizes[i - 1]);
+            meanGrowth += logGrowthRate / fittedRateCount;
+            growthSlope += logGrowthRate * (i - meanLevel);
             sumOfSquares += (i - meanLevel) * (i - meanLevel);
         }
-        slope /= sumOfSquares;
+        growthSlope /= sumOfSquares;
         double remainingStates = 0;
-        double level = levels[levels.length - 1];
-        for (int i = levels.length; level >= 1; i++) {
-            level *= Math.exp(meanGrowth + slope * (i - meanLevel));
-            remainingStates += level;
+        double levelSize = levelSizes[levelSizes.length - 1];
+        for (int i = levelSizes.length; levelSize >= 1; i++) {
+            levelSize *= Math.exp(meanGrowth + growthSlope * (i - meanLevel));
+            remainingStates += levelSize;
             if (remainingStates > MAX_STATES || i > MAX_LEVELS) {
                 return Double.POSITIVE_INFINITY;
             }

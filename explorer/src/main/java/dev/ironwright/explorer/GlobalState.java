@@ -31,8 +31,8 @@ public record GlobalState(
     public GlobalState(
             List<At<?>> hosts,
             List<Packet<?>> network,
-            Optional<Object> shared,
-            Optional<Object> ghost) {
-        this(hosts, network, shared, ghost, Optional.empty());
+            Optional<Object> sharedVariables,
+            Optional<Object> ghostVariables) {
+        this(hosts, network, sharedVariables, ghostVariables, Optional.empty());
     }
 }

@@ -41,15 +41,15 @@ public record Plan(
                         Duration.ofSeconds(10));
 
         public Limits {
-            atLeastOne("max-depth", depth);
-            atLeastOne("max-states", states);
-            atLeastOne("max-time in milliseconds", time.toMillis());
-            atLeastOne("step-time in milliseconds", step.toMillis());
+            requireAtLeastOne("max-depth", depth);
+            requireAtLeastOne("max-states", states);
+            requireAtLeastOne("max-time in milliseconds", time.toMillis());
+            requireAtLeastOne("step-time in milliseconds", step.toMillis());
         }
 
         /// Creates limits that also stop the search at the first violation.
-        public Limits(int depth, long states, Duration time, Duration step) {
-            this(depth, states, time, step, true);
+        public Limits(int maxDepth, long maxStates, Duration maxTime, Duration stepTimeout) {
+            this(maxDepth, maxStates, maxTime, stepTimeout, true);
         }
     }
 
@@ -76,8 +76,8 @@ public record Plan(
         }
 
         /// Creates reductions with the default optimizations.
-        public Reductions(Symmetry symmetry, PartialOrder partialOrder, long many) {
-            this(symmetry, partialOrder, many, Optimizations.ON);
+        public Reductions(Symmetry symmetry, PartialOrder partialOrder, long autoStateThreshold) {
+            this(symmetry, partialOrder, autoStateThreshold, Optimizations.ON);
         }
     }
 
@@ -113,10 +113,10 @@ public record Plan(
                     Order.BREADTH_FIRST);
 
     public Plan {
-        atLeastOne("workers", workers);
-        atLeastOne("many", reductions.many);
+        requireAtLeastOne("workers", workers);
+        requireAtLeastOne("many", reductions.many);
         if (storage.identity() == Storage.Identity.EXACT) {
-            requireExact(order);
+            requireExactModeSupport(order);
         }
         if (!limits.atFirst && order != Order.BREADTH_FIRST) {
             throw new IllegalArgumentException(
@@ -125,13 +125,13 @@ public record Plan(
         }
     }
 
-    private static void atLeastOne(String name, long value) {
+    private static void requireAtLeastOne(String optionName, long value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
+            throw new IllegalArgumentException(optionName + " must be at least 1, but is " + value);
         }
     }
 
-    private static void requireExact(Order order) {
+    private static void requireExactModeSupport(Order order) {
         if (order != Order.BREADTH_FIRST && order != Order.SYMBOLIC) {
             throw new IllegalArgumentException(
                     "--exact requires breadth-first search, but the search order is "
@@ -176,40 +176,45 @@ public record Plan(
         return reductions.many;
     }
 
-    public Plan withWorkers(int count) {
-        return new Plan(count, limits, deadlock, reductions, storage, order);
+    public Plan withWorkers(int workerCount) {
+        return new Plan(workerCount, limits, deadlock, reductions, storage, order);
     }
 
-    private Plan with(Limits newLimits) {
+    private Plan withLimits(Limits newLimits) {
         return new Plan(workers, newLimits, deadlock, reductions, storage, order);
     }
 
-    public Plan withMaxDepth(int depth) {
-        return with(new Limits(depth, limits.states, limits.time, limits.step, limits.atFirst));
+    public Plan withMaxDepth(int maxDepth) {
+        return withLimits(
+                new Limits(maxDepth, limits.states, limits.time, limits.step, limits.atFirst));
     }
 
-    public Plan withMaxStates(long states) {
-        return with(new Limits(limits.depth, states, limits.time, limits.step, limits.atFirst));
+    public Plan withMaxStates(long maxStates) {
+        return withLimits(
+                new Limits(limits.depth, maxStates, limits.time, limits.step, limits.atFirst));
     }
 
-    public Plan withMaxTime(Duration time) {
-        return with(new Limits(limits.depth, limits.states, time, limits.step, limits.atFirst));
+    public Plan withMaxTime(Duration maxTime) {
+        return withLimits(
+                new Limits(limits.depth, limits.states, maxTime, limits.step, limits.atFirst));
     }
 
-    public Plan withStepTime(Duration time) {
-        return with(new Limits(limits.depth, limits.states, limits.time, time, limits.atFirst));
+    public Plan withStepTime(Duration stepTimeout) {
+        return withLimits(
+                new Limits(limits.depth, limits.states, limits.time, stepTimeout, limits.atFirst));
     }
 
     /// Returns a plan that finds every violated claim (true) or stops at the first (false).
     public Plan withKeepGoing(boolean keepGoing) {
-        return with(new Limits(limits.depth, limits.states, limits.time, limits.step, !keepGoing));
+        return withLimits(
+                new Limits(limits.depth, limits.states, limits.time, limits.step, !keepGoing));
     }
 
-    public Plan withDeadlock(boolean check) {
-        return new Plan(workers, limits, check, reductions, storage, order);
+    public Plan withDeadlock(boolean checkDeadlock) {
+        return new Plan(workers, limits, checkDeadlock, reductions, storage, order);
     }
 
-    private Plan with(Reductions newReductions) {
+    private Plan withReductions(Reductions newReductions) {
         return new Plan(workers, limits, deadlock, newReductions, storage, order);
     }
 
@@ -220,21 +225,22 @@ public record Plan(
     }
 
     public Plan withSymmetry(Symmetry mode) {
-        return with(new Reductions(mode, partialOrder(), many(), optimizations()));
+        return withReductions(new Reductions(mode, partialOrder(), many(), optimizations()));
     }
 
     public Plan withPartialOrder(PartialOrder mode) {
-        return with(new Reductions(symmetry(), mode, many(), optimizations()));
+        return withReductions(new Reductions(symmetry(), mode, many(), optimizations()));
     }
 
     /// Returns a plan whose `AUTO` reductions start at the given number of states.
-    public Plan withMany(long states) {
-        return with(new Reductions(symmetry(), partialOrder(), states, optimizations()));
+    public Plan withMany(long autoStateThreshold) {
+        return withReductions(
+                new Reductions(symmetry(), partialOrder(), autoStateThreshold, optimizations()));
     }
 
     /// Returns a plan that uses caches and shortcuts as specified.
     public Plan withOptimizations(Optimizations mode) {
-        return with(new Reductions(symmetry(), partialOrder(), many(), mode));
+        return withReductions(new Reductions(symmetry(), partialOrder(), many(), mode));
     }
 
     /// Returns a plan that caches every step, so that reading [Report#cells] does not have to
@@ -247,7 +253,7 @@ public record Plan(
         return new Plan(workers, limits, deadlock, reductions, newStorage, order);
     }
 
-    public Plan withOrder(Order next) {
-        return new Plan(workers, limits, deadlock, reductions, storage, next);
+    public Plan withOrder(Order newOrder) {
+        return new Plan(workers, limits, deadlock, reductions, storage, newOrder);
     }
 }

@@ -22,8 +22,8 @@ public record Remarks(
     }
 
     /// Returns true if a keep-going search with this first verdict explored every state.
-    boolean exploredAllAfter(Verdict verdict) {
-        return Stream.concat(Stream.of(verdict), further.stream())
+    boolean exploredAllStates(Verdict firstVerdict) {
+        return Stream.concat(Stream.of(firstVerdict), further.stream())
                 .noneMatch(it -> it instanceof Verdict.HoldsWithin || it instanceof Verdict.Failed);
     }
 
@@ -33,8 +33,8 @@ public record Remarks(
     }
 
     /// Creates remarks for a search without pruned states or additional verdicts.
-    public Remarks(OptionalInt shrunkFrom, Optional<Forecast> forecast) {
-        this(shrunkFrom, forecast, Edge.NONE, List.of());
+    public Remarks(OptionalInt stepsBeforeShrinking, Optional<Forecast> forecast) {
+        this(stepsBeforeShrinking, forecast, Edge.NONE, List.of());
     }
 
     Remarks withForecast(Forecast newForecast) {

@@ -37,8 +37,9 @@ public record Report(
             Iterable<HostCrash> crashes) {
 
         /// Creates a result without crashes.
-        public Reached(Coverage coverage, Map<String, Trace> goals, Iterable<Cell> cells) {
-            this(coverage, goals, cells, List.of());
+        public Reached(
+                Coverage coverage, Map<String, Trace> goalTraces, Iterable<Cell> actionResults) {
+            this(coverage, goalTraces, actionResults, List.of());
         }
     }
 
@@ -91,10 +92,11 @@ public record Report(
         return switch (verdict) {
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
                     true;
-            case Verdict.HoldsWithin within -> within.limit() == Verdict.Limit.UNSUPPORTED;
+            case Verdict.HoldsWithin boundedVerdict ->
+                    boundedVerdict.limit() == Verdict.Limit.UNSUPPORTED;
             case Verdict.Failed _ -> false;
             case Verdict.Violated _, Verdict.Deadlock _ ->
-                    plan.keepsGoing() && manner.remarks.exploredAllAfter(verdict);
+                    plan.keepsGoing() && manner.remarks.exploredAllStates(verdict);
         };
     }
 
@@ -104,9 +106,9 @@ public record Report(
     }
 
     /// Returns a copy with the given symmetry reduction status.
-    public Report withSymmetry(SymmetryUse use) {
-        var newManner = new Manner(use, manner.partialOrder, manner.remarks);
-        return new Report(instance, plan, verdict, census, reached, newManner);
+    public Report withSymmetry(SymmetryUse symmetryUse) {
+        var newReductionInfo = new Manner(symmetryUse, manner.partialOrder, manner.remarks);
+        return new Report(instance, plan, verdict, census, reached, newReductionInfo);
     }
 
     /// Returns a copy with the given verdict.
@@ -116,21 +118,21 @@ public record Report(
 
     /// Returns a copy with the given remarks.
     public Report withRemarks(Remarks newRemarks) {
-        var newManner = new Manner(manner.symmetry, manner.partialOrder, newRemarks);
-        return new Report(instance, plan, verdict, census, reached, newManner);
+        var newReductionInfo = new Manner(manner.symmetry, manner.partialOrder, newRemarks);
+        return new Report(instance, plan, verdict, census, reached, newReductionInfo);
     }
 
     /// Returns a copy with the given partial-order reduction status.
-    public Report withPartialOrder(PartialOrderUse use) {
-        var newManner = new Manner(manner.symmetry, use, manner.remarks);
-        return new Report(instance, plan, verdict, census, reached, newManner);
+    public Report withPartialOrder(PartialOrderUse partialOrderUse) {
+        var newReductionInfo = new Manner(manner.symmetry, partialOrderUse, manner.remarks);
+        return new Report(instance, plan, verdict, census, reached, newReductionInfo);
     }
 
     /// Returns a copy with the given size estimate.
     public Report withForecast(Forecast newForecast) {
         var remarks = manner.remarks.withForecast(newForecast);
-        var newManner = new Manner(manner.symmetry, manner.partialOrder, remarks);
-        return new Report(instance, plan, verdict, census, reached, newManner);
+        var newReductionInfo = new Manner(manner.symmetry, manner.partialOrder, remarks);
+        return new Report(instance, plan, verdict, census, reached, newReductionInfo);
     }
 
     /// Returns a copy with the given plan.

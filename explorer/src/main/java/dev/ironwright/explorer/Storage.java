@@ -46,13 +46,13 @@ public record Storage(
 
     /// Returns a copy with the given memory limit, of which unexpanded states may use at most
     /// one sixteenth.
-    public Storage withMemory(long bytes) {
-        long queueBytes = Math.min(room, bytes / 16);
-        return new Storage(identity, OptionalLong.of(bytes), queueBytes, checkpoints);
+    public Storage withMemory(long memoryLimitBytes) {
+        long queueBytes = Math.min(room, memoryLimitBytes / 16);
+        return new Storage(identity, OptionalLong.of(memoryLimitBytes), queueBytes, checkpoints);
     }
 
-    public Storage withRoom(long bytes) {
-        return new Storage(identity, memory, bytes, checkpoints);
+    public Storage withRoom(long queueBytes) {
+        return new Storage(identity, memory, queueBytes, checkpoints);
     }
 
     public Storage withCheckpoints(Checkpoints newCheckpoints) {

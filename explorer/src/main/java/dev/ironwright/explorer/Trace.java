@@ -12,7 +12,7 @@ public record Trace(GlobalState initial, List<Transition> transitions) {
     public record Transition(Step step, GlobalState after) {}
 
     public Trace {
-        transitions = GrowingList.copyOf(transitions);
+        transitions = AppendOnlyList.copyOf(transitions);
     }
 
     /// Returns the number of states, which is one more than the number of steps.
@@ -31,7 +31,9 @@ public record Trace(GlobalState initial, List<Transition> transitions) {
     }
 
     /// Returns this trace extended by one transition.
-    public Trace then(Transition next) {
-        return new Trace(initial, GrowingList.<Transition>copyOf(transitions).with(next));
+    public Trace then(Transition nextTransition) {
+        return new Trace(
+                initial,
+                AppendOnlyList.<Transition>copyOf(transitions).withAppended(nextTransition));
     }
 }

@@ -29,8 +29,8 @@ public sealed interface Verdict {
             implements Verdict {
 
         /// Creates a violation of a claim that is not a refinement.
-        public Violated(String property, Claim tuple, Trace trace) {
-            this(property, tuple, trace, Optional.empty());
+        public Violated(String propertyName, Claim violatedClaim, Trace trace) {
+            this(propertyName, violatedClaim, trace, Optional.empty());
         }
     }
 

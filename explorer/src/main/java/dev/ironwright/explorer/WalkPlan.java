@@ -19,13 +19,13 @@ public record WalkPlan(long seed, int walks, int maxDepth, boolean deadlock, Cho
     }
 
     public WalkPlan {
-        atLeastOne("walks", walks);
-        atLeastOne("max-depth", maxDepth);
+        requireAtLeastOne("walks", walks);
+        requireAtLeastOne("max-depth", maxDepth);
     }
 
-    private static void atLeastOne(String name, int value) {
+    private static void requireAtLeastOne(String optionName, int value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
+            throw new IllegalArgumentException(optionName + " must be at least 1, but is " + value);
         }
     }
 }

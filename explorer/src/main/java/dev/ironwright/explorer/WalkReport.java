@@ -34,8 +34,8 @@ public record WalkReport(
         }
 
         /// Creates coverage without reached goals.
-        public Reach(long hostStates, long localSteps, Map<String, Long> actions) {
-            this(hostStates, localSteps, actions, List.of());
+        public Reach(long hostStateCount, long localStepCount, Map<String, Long> actionCounts) {
+            this(hostStateCount, localStepCount, actionCounts, List.of());
         }
     }
 
@@ -48,12 +48,12 @@ public record WalkReport(
         public static final Lengths NONE = new Lengths(0, 0, 0, 0);
 
         /// Returns these statistics with one more execution of the given length.
-        public Lengths and(int length) {
+        public Lengths and(int walkLength) {
             return new Lengths(
                     walks + 1,
-                    states + length,
-                    walks == 0 ? length : Math.min(shortest, length),
-                    Math.max(longest, length));
+                    states + walkLength,
+                    walks == 0 ? walkLength : Math.min(shortest, walkLength),
+                    Math.max(longest, walkLength));
         }
 
         /// Returns the total number of steps in all executions.

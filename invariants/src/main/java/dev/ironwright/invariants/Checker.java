@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.model.Instance;
 
 /// The entry point of the model checker: explores the reachable states of a protocol and checks
@@ -34,23 +34,28 @@ public final class Checker {
     /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     @CheckReturnValue
     public static Report check(
-            Instance instance, Plan plan, Control control, Progress.Listener listener) {
-        return new SymmetryStrategy(instance, plan, control, listener).check();
+            Instance instance, Plan searchPlan, Control control, Progress.Listener listener) {
+        return new SymmetryStrategy(instance, searchPlan, control, listener).check();
     }
 
-    /// Explores all states reachable from the end of `execution`. Every reported trace has that
+    /// Explores all states reachable from the end of `prefixTrace`. Every reported trace has that
     /// execution as its prefix.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     @CheckReturnValue
     public static Report checkAfter(
-            Trace execution,
+            Trace prefixTrace,
             Instance instance,
-            Plan plan,
+            Plan searchPlan,
             Control control,
             Progress.Listener listener) {
-        var tables = Tables.after(instance, execution, plan.optimizations());
-        return Explorer.explore(tables, new Claims(tables), plan, control, listener);
+        var transitionTables = Tables.after(instance, prefixTrace, searchPlan.optimizations());
+        return Explorer.explore(
+                transitionTables,
+                new ClaimMonitor(transitionTables),
+                searchPlan,
+                control,
+                listener);
     }
 
     /// Runs [#check] as a distributed search, without state-space reductions.
@@ -63,10 +68,16 @@ public final class Checker {
     public static Report checkOn(
             Cluster cluster,
             Instance instance,
-            Plan plan,
+            Plan searchPlan,
             Control control,
             Progress.Listener listener) {
-        var tables = new Tables(instance);
-        return Explorer.exploreOn(cluster, tables, new Claims(tables), plan, control, listener);
+        var transitionTables = new Tables(instance);
+        return Explorer.exploreOnCluster(
+                cluster,
+                transitionTables,
+                new ClaimMonitor(transitionTables),
+                searchPlan,
+                control,
+                listener);
     }
 }

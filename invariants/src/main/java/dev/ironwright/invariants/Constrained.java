@@ -28,8 +28,8 @@ public interface Constrained extends DefaultMonitor {
     }
 
     @Override
-    default boolean breaks(int claim, Arrival state) {
-        return claims().breaks(claim, state);
+    default boolean breaks(int claimIndex, Arrival state) {
+        return claims().breaks(claimIndex, state);
     }
 
     @Override

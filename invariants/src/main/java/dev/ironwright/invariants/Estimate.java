@@ -9,13 +9,13 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Shares;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.analysis.ValueCounts;
+import dev.ironwright.explorer.analysis.DistinctValueCounter;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.estimate.StateCountFactors;
-import dev.ironwright.invariants.estimate.UnboundedFields;
+import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -50,11 +50,12 @@ public record Estimate(
     public record Contribution(String part, double factor) {}
 
     /// A search monitor that passes every visited state to [StateCountFactors].
-    private record Counting(Monitor claims, StateCountFactors factors) implements Constrained {
+    private record CountingMonitor(Monitor claims, StateCountFactors stateCountFactors)
+            implements Constrained {
 
         @Override
         public long goals(Arrival state) {
-            factors.add(state.state());
+            stateCountFactors.countState(state.state());
             return 0;
         }
     }
@@ -69,17 +70,23 @@ public record Estimate(
     /// @throws MistakeException if there is no initial state
     @CheckReturnValue
     public static Estimate of(
-            Instance instance, Plan plan, Control control, Progress.Listener listener) {
-        var tables = new Tables(instance.claiming(List.of()));
+            Instance instance, Plan searchPlan, Control control, Progress.Listener listener) {
+        var transitionTables = new Tables(instance.claiming(List.of()));
         var countingPlan =
-                plan.withDeadlock(false)
+                searchPlan
+                        .withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
-        var factors = new StateCountFactors(tables);
-        var countingMonitor = new Counting(Monitors.of(tables), factors);
+        var stateCountFactors = new StateCountFactors(transitionTables);
+        var countingMonitor = new CountingMonitor(Monitors.of(transitionTables), stateCountFactors);
         var report =
-                UnboundedFields.addForecast(
-                        Explorer.explore(tables, countingMonitor, countingPlan, control, listener));
+                UnboundedFieldDetector.addForecast(
+                        Explorer.explore(
+                                transitionTables,
+                                countingMonitor,
+                                countingPlan,
+                                control,
+                                listener));
         if (report.verdict() instanceof Verdict.Failed(var modelError, var _)
                 && modelError.kind() == Mistake.Kind.NO_INITIAL_STATE) {
             throw modelError.asException();
@@ -88,14 +95,14 @@ public record Estimate(
                 report.census(),
                 report.verdict() instanceof Verdict.Holds,
                 report.remarks().forecast(),
-                ValueCounts.of(tables),
-                contributions(factors),
+                DistinctValueCounter.countDistinctValues(transitionTables),
+                sortedContributions(stateCountFactors),
                 Mentions.unmentioned(instance));
     }
 
-    private static List<Contribution> contributions(StateCountFactors factors) {
-        return factors.factors().entrySet().stream()
-                .map(each -> new Contribution(each.getKey(), each.getValue()))
+    private static List<Contribution> sortedContributions(StateCountFactors stateCountFactors) {
+        return stateCountFactors.factorsByField().entrySet().stream()
+                .map(factorEntry -> new Contribution(factorEntry.getKey(), factorEntry.getValue()))
                 .sorted(
                         Comparator.comparingDouble(Contribution::factor)
                                 .reversed()

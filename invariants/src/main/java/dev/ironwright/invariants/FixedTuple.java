@@ -17,16 +17,16 @@ import java.util.List;
 public final class FixedTuple {
 
     /// The binding of one quantified variable of the claim.
-    sealed interface Part {
+    sealed interface VariableValue {
 
         /// A binding to a constant.
-        record Value(Object value) implements Part {}
+        record ConstantValue(Object value) implements VariableValue {}
 
         /// A binding to a part of the state, such as a host, whose value varies between states.
-        record Observed(ObservedPart observed) implements Part {}
+        record StateDependentValue(ObservedPart observedPart) implements VariableValue {}
 
         /// A binding to one packet, which is in flight in some states and absent in others.
-        record InFlight(ObservedPart observed, int element) implements Part {}
+        record PacketValue(ObservedPart observedPart, int packetId) implements VariableValue {}
     }
 
     /// A function that evaluates the claim's predicates and encodes the results as an integer.
@@ -40,58 +40,67 @@ public final class FixedTuple {
         int answer(Claim claim, boolean packetsInFlight);
     }
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final ClaimEvaluator evaluator;
-    private final List<Part> bindings;
+    private final List<VariableValue> bindings;
     private final List<ObservedPart> observedParts = new ArrayList<>();
-    private final Asked evaluation;
+    private final Asked predicateEvaluation;
     private final PairMap prefixIds = new PairMap();
     private final PairMap cachedResults = new PairMap();
 
-    FixedTuple(Tables tables, ClaimEvaluator evaluator, List<Part> bindings, Asked evaluation) {
-        this.tables = tables;
+    FixedTuple(
+            Tables transitionTables,
+            ClaimEvaluator evaluator,
+            List<VariableValue> bindings,
+            Asked predicateEvaluation) {
+        this.transitionTables = transitionTables;
         this.evaluator = evaluator;
         this.bindings = List.copyOf(bindings);
-        this.evaluation = evaluation;
+        this.predicateEvaluation = predicateEvaluation;
         for (var binding : bindings) {
             switch (binding) {
-                case Part.Value _ -> {}
-                case Part.Observed(var observed) -> observedParts.add(observed);
-                case Part.InFlight(var observed, int _) -> observedParts.add(observed);
+                case VariableValue.ConstantValue _ -> {}
+                case VariableValue.StateDependentValue(var observedPart) ->
+                        observedParts.add(observedPart);
+                case VariableValue.PacketValue(var observedPart, int _) ->
+                        observedParts.add(observedPart);
             }
         }
     }
 
     /// Returns the result of the [Asked] function in a state.
-    public int answer(int[] state) {
-        if (!tables.optimizations().enabled()) {
-            return evaluate(state);
+    public int answer(int[] stateVector) {
+        if (!transitionTables.optimizations().enabled()) {
+            return evaluate(stateVector);
         }
         int prefixId = 0;
-        for (var observed : observedParts) {
-            prefixId = extendPrefix(prefixId, observed.view(state, state));
+        for (var observedPart : observedParts) {
+            prefixId = extendPrefix(prefixId, observedPart.valueId(stateVector, stateVector));
         }
         int cachedValue = cachedResults.get(prefixId, 0);
-        return cachedValue != PairMap.ABSENT ? cachedValue : evaluateAndCache(prefixId, state);
+        return cachedValue != PairMap.ABSENT
+                ? cachedValue
+                : evaluateAndCache(prefixId, stateVector);
     }
 
-    private int evaluateAndCache(int prefixId, int[] state) {
-        synchronized (tables) {
+    private int evaluateAndCache(int prefixId, int[] stateVector) {
+        synchronized (transitionTables) {
             int cachedValue = cachedResults.get(prefixId, 0);
             if (cachedValue != PairMap.ABSENT) {
                 return cachedValue;
             }
-            int result = evaluate(state);
-            cachedResults.put(prefixId, 0, result);
-            return result;
+            int encodedResult = evaluate(stateVector);
+            cachedResults.put(prefixId, 0, encodedResult);
+            return encodedResult;
         }
     }
 
-    private int evaluate(int[] state) {
-        synchronized (tables) {
-            var claim = at(state);
-            boolean packetsInFlight = allPacketsInFlight(state);
-            return evaluator.invoke(claim, "", () -> evaluation.answer(claim, packetsInFlight));
+    private int evaluate(int[] stateVector) {
+        synchronized (transitionTables) {
+            var claim = at(stateVector);
+            boolean packetsInFlight = allPacketsInFlight(stateVector);
+            return evaluator.invokeClaimMethod(
+                    claim, "", () -> predicateEvaluation.answer(claim, packetsInFlight));
         }
     }
 
@@ -100,7 +109,7 @@ public final class FixedTuple {
         if (cachedValue != PairMap.ABSENT) {
             return cachedValue;
         }
-        synchronized (tables) {
+        synchronized (transitionTables) {
             cachedValue = prefixIds.get(prefixId, contentId);
             if (cachedValue == PairMap.ABSENT) {
                 cachedValue = prefixIds.size() + 1;
@@ -111,24 +120,28 @@ public final class FixedTuple {
     }
 
     /// Instantiates the claim's record with the values of a state.
-    public Claim at(int[] state) {
-        var values = new ArrayList<Object>();
+    public Claim at(int[] stateVector) {
+        var componentValues = new ArrayList<Object>();
         for (var binding : bindings) {
-            values.add(
+            componentValues.add(
                     switch (binding) {
-                        case Part.Value(var value) -> value;
-                        case Part.Observed(var observed) ->
-                                observed.value(observed.view(state, state));
-                        case Part.InFlight(var observed, int element) -> observed.value(element);
+                        case VariableValue.ConstantValue(var value) -> value;
+                        case VariableValue.StateDependentValue(var observedPart) ->
+                                observedPart.elementValue(
+                                        observedPart.valueId(stateVector, stateVector));
+                        case VariableValue.PacketValue(var observedPart, int packetId) ->
+                                observedPart.elementValue(packetId);
                     });
         }
-        return evaluator.claim(values);
+        return evaluator.instantiateClaim(componentValues);
     }
 
-    private boolean allPacketsInFlight(int[] state) {
+    private boolean allPacketsInFlight(int[] stateVector) {
         for (var binding : bindings) {
-            if (binding instanceof Part.InFlight(var observed, int element)
-                    && !observed.elements(observed.view(state, state)).contains(element)) {
+            if (binding instanceof VariableValue.PacketValue(var observedPart, int packetId)
+                    && !observedPart
+                            .elementIds(observedPart.valueId(stateVector, stateVector))
+                            .contains(packetId)) {
                 return false;
             }
         }

@@ -4,11 +4,11 @@ import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuple.Asked;
-import dev.ironwright.invariants.FixedTuple.Part;
+import dev.ironwright.invariants.FixedTuple.VariableValue;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedParts;
-import dev.ironwright.invariants.claims.refinement.Abstractions;
+import dev.ironwright.invariants.claims.refinement.AbstractionRegistry;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 
@@ -20,48 +20,59 @@ import java.util.function.Supplier;
 /// Enumerates all bindings of the quantified variables of a temporal claim.
 public final class FixedTuples {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final ObservedParts observedParts;
 
-    public FixedTuples(Tables tables) {
-        this.tables = tables;
-        observedParts = new Abstractions(tables).parts();
+    public FixedTuples(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        observedParts = new AbstractionRegistry(transitionTables).observedParts();
     }
 
     /// Returns one tuple for each combination of hosts, values and packets that were ever sent.
     /// Call this after the search, when all packets are known.
     ///
     /// @param evaluationFactory supplies the evaluation function of each tuple
-    public List<FixedTuple> of(ClaimType type, Supplier<Asked> evaluationFactory) {
-        synchronized (tables) {
-            var evaluator = new ClaimEvaluator(tables, type);
-            var ranges = new ArrayList<List<Part>>();
-            for (var component : type.components()) {
-                ranges.add(bindings(evaluator, component, ranges.size()));
+    public List<FixedTuple> of(ClaimType claimType, Supplier<Asked> evaluationFactory) {
+        synchronized (transitionTables) {
+            var evaluator = new ClaimEvaluator(transitionTables, claimType);
+            var bindingsByComponent = new ArrayList<List<VariableValue>>();
+            for (var component : claimType.components()) {
+                bindingsByComponent.add(
+                        possibleBindings(evaluator, component, bindingsByComponent.size()));
             }
-            return Lists.cartesianProduct(ranges).stream()
+            return Lists.cartesianProduct(bindingsByComponent).stream()
                     .map(bindingList ->
-                            new FixedTuple(tables, evaluator, bindingList, evaluationFactory.get()))
+                            new FixedTuple(
+                                    transitionTables,
+                                    evaluator,
+                                    bindingList,
+                                    evaluationFactory.get()))
                     .toList();
         }
     }
 
-    private List<Part> bindings(ClaimEvaluator evaluator, Component component, int index) {
+    private List<VariableValue> possibleBindings(
+            ClaimEvaluator evaluator, Component component, int componentIndex) {
         return switch (component) {
             case Component.TheBounds _, Component.Values _ ->
-                    evaluator.domain(index).stream().<Part>map(Part.Value::new).toList();
-            case Component.Packets(var message) -> packetBindings(component, message);
+                    evaluator.domain(componentIndex).stream()
+                            .<VariableValue>map(VariableValue.ConstantValue::new)
+                            .toList();
+            case Component.Packets(var messageType) -> packetBindings(component, messageType);
             case Component.OfState _ ->
-                    observedParts.of(component).stream().<Part>map(Part.Observed::new).toList();
+                    observedParts.partsOf(component).stream()
+                            .<VariableValue>map(VariableValue.StateDependentValue::new)
+                            .toList();
         };
     }
 
-    private List<Part> packetBindings(Component component, Class<?> message) {
-        var bindingList = new LinkedHashSet<Part>();
-        for (var part : observedParts.of(component)) {
-            ((ObservedPart.Packets) part)
-                    .everSent(message)
-                    .forEach(element -> bindingList.add(new Part.InFlight(part, element)));
+    private List<VariableValue> packetBindings(Component component, Class<?> messageType) {
+        var bindingList = new LinkedHashSet<VariableValue>();
+        for (var observedPart : observedParts.partsOf(component)) {
+            ((ObservedPart.ChannelPackets) observedPart)
+                    .everSentMessageIds(messageType)
+                    .forEach(packetId ->
+                            bindingList.add(new VariableValue.PacketValue(observedPart, packetId)));
         }
         return List.copyOf(bindingList);
     }

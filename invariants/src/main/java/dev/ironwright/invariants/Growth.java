@@ -24,7 +24,7 @@ public record Growth(
         String bound, long value, long to, OptionalDouble factor, OptionalDouble states) {
 
     /// The maximum amount by which a bound is lowered to obtain a complete search.
-    private static final int MAX_REDUCTION = 6;
+    private static final int MAX_BOUND_DECREASE = 6;
 
     /// Measures the growth for every numeric bound greater than 1. Each search gets a fifth of
     /// the plan's time limit, and all searches together get about twice that limit.
@@ -37,45 +37,45 @@ public record Growth(
             Control control,
             Progress.Listener listener) {
         var shortPlan = plan.withMaxTime(plan.maxTime().dividedBy(5));
-        long deadline = System.nanoTime() + 2 * plan.maxTime().toNanos();
-        var growths = new ArrayList<Growth>();
+        long deadlineNanos = System.nanoTime() + 2 * plan.maxTime().toNanos();
+        var boundGrowths = new ArrayList<Growth>();
         instance.model()
                 .bounds()
                 .values(instance.bounds())
-                .forEach((name, value) -> {
-                    if (value instanceof Number number && number.longValue() > 1) {
-                        growths.add(
+                .forEach((boundName, boundValue) -> {
+                    if (boundValue instanceof Number number && number.longValue() > 1) {
+                        boundGrowths.add(
                                 of(
-                                        name,
+                                        boundName,
                                         number.longValue(),
                                         currentEstimate,
                                         otherValue ->
-                                                estimate(
+                                                estimateWithBound(
                                                         instance,
-                                                        name,
+                                                        boundName,
                                                         otherValue,
                                                         shortPlan,
                                                         control,
                                                         listener),
                                         () ->
                                                 control.stopped()
-                                                        || System.nanoTime() - deadline > 0));
+                                                        || System.nanoTime() - deadlineNanos > 0));
                     }
                 });
-        return growths;
+        return boundGrowths;
     }
 
     /// Estimates the state space with one bound changed. Returns empty if the value is
     /// invalid or leaves no initial state.
-    private static Optional<Estimate> estimate(
+    private static Optional<Estimate> estimateWithBound(
             Instance instance,
-            String bound,
-            long value,
+            String boundName,
+            long boundValue,
             Plan plan,
             Control control,
             Progress.Listener listener) {
         try {
-            var changedInstance = instance.with(bound, String.valueOf(value));
+            var changedInstance = instance.with(boundName, String.valueOf(boundValue));
             return Optional.of(Estimate.of(changedInstance, plan, control, listener));
         } catch (IllegalArgumentException | MistakeException _) {
             return Optional.empty();
@@ -85,60 +85,73 @@ public record Growth(
     /// Measures the growth for one bound, lowering it until the searches are exhaustive.
     ///
     /// @param currentEstimate the estimate for the current value
-    /// @param estimateWith computes the estimate for another value; empty if the value is invalid
+    /// @param estimateForValue computes the estimate for another value; empty if the value is
+    ///     invalid
     /// @param isOutOfTime returns true when the time budget is exhausted
     public static Growth of(
-            String bound,
-            long value,
+            String boundName,
+            long boundValue,
             Estimate currentEstimate,
-            LongFunction<Optional<Estimate>> estimateWith,
+            LongFunction<Optional<Estimate>> estimateForValue,
             BooleanSupplier isOutOfTime) {
-        var exactCounts = new ArrayList<Double>();
-        long to = value;
-        for (long candidate = value; candidate >= 1 && exactCounts.size() < 3; candidate--) {
+        var exactStateCounts = new ArrayList<Double>();
+        long largestCompleteValue = boundValue;
+        for (long candidateValue = boundValue;
+                candidateValue >= 1 && exactStateCounts.size() < 3;
+                candidateValue--) {
             var candidateEstimate =
-                    candidate == value
+                    candidateValue == boundValue
                             ? Optional.of(currentEstimate)
-                            : estimateWith.apply(candidate);
+                            : estimateForValue.apply(candidateValue);
             if (candidateEstimate.filter(Estimate::complete).isPresent()) {
-                to = exactCounts.isEmpty() ? candidate : to;
-                exactCounts.add(candidateEstimate.get().states());
-            } else if (!exactCounts.isEmpty()
-                    || value - candidate == MAX_REDUCTION
+                largestCompleteValue =
+                        exactStateCounts.isEmpty() ? candidateValue : largestCompleteValue;
+                exactStateCounts.add(candidateEstimate.get().states());
+            } else if (!exactStateCounts.isEmpty()
+                    || boundValue - candidateValue == MAX_BOUND_DECREASE
                     || isOutOfTime.getAsBoolean()) {
                 break;
             }
         }
-        if (exactCounts.size() < 2) {
-            return new Growth(bound, value, value, OptionalDouble.empty(), OptionalDouble.empty());
+        if (exactStateCounts.size() < 2) {
+            return new Growth(
+                    boundName,
+                    boundValue,
+                    boundValue,
+                    OptionalDouble.empty(),
+                    OptionalDouble.empty());
         }
-        double factor = exactCounts.get(0) / exactCounts.get(1);
+        double growthFactor = exactStateCounts.get(0) / exactStateCounts.get(1);
         return new Growth(
-                bound,
-                value,
-                to,
-                OptionalDouble.of(factor),
-                to == value
+                boundName,
+                boundValue,
+                largestCompleteValue,
+                OptionalDouble.of(growthFactor),
+                largestCompleteValue == boundValue
                         ? OptionalDouble.empty()
-                        : extrapolate(
-                                exactCounts, value - to, currentEstimate.census().distinct()));
+                        : extrapolateStateCount(
+                                exactStateCounts,
+                                boundValue - largestCompleteValue,
+                                currentEstimate.census().distinct()));
     }
 
     /// Predicts the state count for a larger bound from the counts for three smaller ones, by
     /// fitting a parabola to their logarithms. Returns empty if there are fewer than three
     /// counts, or if the prediction is less than the number of states already visited.
-    private static OptionalDouble extrapolate(
-            List<Double> latestCounts, long boundIncrease, long visitedStates) {
-        if (latestCounts.size() < 3) {
+    private static OptionalDouble extrapolateStateCount(
+            List<Double> latestStateCounts, long boundIncrease, long visitedStateCount) {
+        if (latestStateCounts.size() < 3) {
             return OptionalDouble.empty();
         }
-        double factor = latestCounts.get(0) / latestCounts.get(1);
-        double acceleration = factor / (latestCounts.get(1) / latestCounts.get(2));
-        double states = latestCounts.get(0);
+        double growthFactor = latestStateCounts.get(0) / latestStateCounts.get(1);
+        double factorGrowth = growthFactor / (latestStateCounts.get(1) / latestStateCounts.get(2));
+        double predictedStateCount = latestStateCounts.get(0);
         for (long i = 0; i < boundIncrease; i++) {
-            factor *= acceleration;
-            states *= factor;
+            growthFactor *= factorGrowth;
+            predictedStateCount *= growthFactor;
         }
-        return states < visitedStates ? OptionalDouble.empty() : OptionalDouble.of(states);
+        return predictedStateCount < visitedStateCount
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(predictedStateCount);
     }
 }

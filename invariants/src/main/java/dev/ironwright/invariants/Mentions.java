@@ -1,7 +1,7 @@
 package dev.ironwright.invariants;
 
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 
@@ -29,19 +29,19 @@ public final class Mentions {
 
     private final Set<String> referencedMembers = new HashSet<>();
     private final ArrayDeque<Member> membersToScan = new ArrayDeque<>();
-    private final ClassIndex classIndex;
+    private final ModelClassIndex classIndex;
 
-    private Mentions(Class<?> protocol) {
-        classIndex = new ClassIndex(protocol);
+    private Mentions(Class<?> protocolClass) {
+        classIndex = new ModelClassIndex(protocolClass);
     }
 
-    private record Member(String owner, String name) {}
+    private record Member(String ownerInternalName, String name) {}
 
     /// Collects the references of a class and of all model code that it calls.
     public static Mentions by(Class<?> type, Instance instance) {
         var mentions = new Mentions(instance.model().type());
         mentions.addAllMethods(ClassFiles.internalName(type));
-        mentions.scanPending();
+        mentions.scanPendingMembers();
         return mentions;
     }
 
@@ -65,7 +65,7 @@ public final class Mentions {
         for (var claim : instance.model().claims()) {
             mentions.addAllMethods(ClassFiles.internalName(claim.record()));
         }
-        mentions.scanPending();
+        mentions.scanPendingMembers();
         return mentions.classIndex.hasMissingClassFiles()
                 ? Optional.empty()
                 : Optional.of(mentions.unmentionedNames(instance));
@@ -73,8 +73,8 @@ public final class Mentions {
 
     private List<String> unmentionedNames(Instance instance) {
         var unmentionedNames = new LinkedHashSet<String>();
-        for (int host = 0; host < instance.hosts().size(); host++) {
-            addUnmentionedFields(instance.role(host).state(), unmentionedNames);
+        for (int hostIndex = 0; hostIndex < instance.hosts().size(); hostIndex++) {
+            addUnmentionedFields(instance.role(hostIndex).state(), unmentionedNames);
         }
         instance.setup()
                 .shared()
@@ -91,14 +91,16 @@ public final class Mentions {
         addUnmentionedFields(type, type.getSimpleName(), unmentionedNames);
     }
 
-    private void addUnmentionedFields(Class<?> type, String name, Set<String> unmentionedNames) {
-        var owner = ClassFiles.internalName(type);
+    private void addUnmentionedFields(
+            Class<?> type, String ownerLabel, Set<String> unmentionedNames) {
+        var ownerInternalName = ClassFiles.internalName(type);
         var components = type.getRecordComponents();
         for (int i = 0; components != null && i < components.length; i++) {
-            if (name.equals("Bounds") && components[i].getType().isRecord()) {
-                addUnmentionedFields(components[i].getType(), name, unmentionedNames);
-            } else if (!referencedMembers.contains(owner + "." + components[i].getName())) {
-                unmentionedNames.add(name + "." + components[i].getName());
+            if (ownerLabel.equals("Bounds") && components[i].getType().isRecord()) {
+                addUnmentionedFields(components[i].getType(), ownerLabel, unmentionedNames);
+            } else if (!referencedMembers.contains(
+                    ownerInternalName + "." + components[i].getName())) {
+                unmentionedNames.add(ownerLabel + "." + components[i].getName());
             }
         }
     }
@@ -115,70 +117,80 @@ public final class Mentions {
         instance.model().actions().stream()
                 .flatMap(action -> action.message().stream())
                 .flatMap(Mentions::concreteTypes)
-                .filter(message ->
+                .filter(messageType ->
                         quantifiedMessageTypes.stream()
-                                .noneMatch(it -> it.isAssignableFrom(message)))
-                .forEach(message -> unmentionedNames.add(message.getSimpleName() + " packets"));
+                                .noneMatch(it -> it.isAssignableFrom(messageType)))
+                .forEach(messageType ->
+                        unmentionedNames.add(messageType.getSimpleName() + " packets"));
     }
 
-    private static Stream<Class<?>> concreteTypes(Class<?> message) {
-        return message.isSealed()
-                ? Arrays.stream(message.getPermittedSubclasses()).flatMap(Mentions::concreteTypes)
-                : Stream.of(message);
+    private static Stream<Class<?>> concreteTypes(Class<?> messageType) {
+        return messageType.isSealed()
+                ? Arrays.stream(messageType.getPermittedSubclasses())
+                        .flatMap(Mentions::concreteTypes)
+                : Stream.of(messageType);
     }
 
     private static Optional<Class<?>> messageType(Component component) {
         return switch (component) {
-            case Component.Packets(var message) -> Optional.of(message);
-            case Component.AllPackets(var message) -> Optional.of(message);
-            case Component.AllCopies(var message) -> Optional.of(message);
-            case Component.Inboxes(var message) -> Optional.of(message);
+            case Component.Packets(var messageType) -> Optional.of(messageType);
+            case Component.AllPackets(var messageType) -> Optional.of(messageType);
+            case Component.AllCopies(var messageType) -> Optional.of(messageType);
+            case Component.Inboxes(var messageType) -> Optional.of(messageType);
             case Component.OfState _, Component.TheBounds _, Component.Values _ -> Optional.empty();
         };
     }
 
-    private void addAllMethods(String owner) {
+    private void addAllMethods(String ownerInternalName) {
         classIndex
-                .classFile(owner)
-                .ifPresent(model ->
-                        model.methods()
-                                .forEach(m -> addMember(owner, m.methodName().stringValue())));
+                .classFile(ownerInternalName)
+                .ifPresent(classModel ->
+                        classModel
+                                .methods()
+                                .forEach(method ->
+                                        addMember(
+                                                ownerInternalName,
+                                                method.methodName().stringValue())));
     }
 
-    private void addMember(String owner, String name) {
-        if (classIndex.isModelClass(owner) && referencedMembers.add(owner + "." + name)) {
-            membersToScan.add(new Member(owner, name));
+    private void addMember(String ownerInternalName, String name) {
+        if (classIndex.isModelClass(ownerInternalName)
+                && referencedMembers.add(ownerInternalName + "." + name)) {
+            membersToScan.add(new Member(ownerInternalName, name));
         }
     }
 
-    private void scanPending() {
+    private void scanPendingMembers() {
         while (!membersToScan.isEmpty()) {
-            var next = membersToScan.removeFirst();
-            classIndex.classFile(next.owner).ifPresent(model -> scanMethods(model, next));
+            var pendingMember = membersToScan.removeFirst();
+            classIndex
+                    .classFile(pendingMember.ownerInternalName)
+                    .ifPresent(classModel -> scanMethods(classModel, pendingMember));
         }
     }
 
     /// Scans the bytecode of a method, and queues each method and field that it references.
     /// All overloads of the method are scanned.
-    private void scanMethods(ClassModel model, Member member) {
-        for (var method : model.methods()) {
+    private void scanMethods(ClassModel classModel, Member member) {
+        for (var method : classModel.methods()) {
             if (!method.methodName().stringValue().equals(member.name)) {
                 continue;
             }
             method.code()
                     .ifPresent(code ->
-                            code.forEach(element -> {
-                                switch (element) {
+                            code.forEach(codeElement -> {
+                                switch (codeElement) {
                                     case InvokeInstruction call ->
                                             addMember(
                                                     call.owner().asInternalName(),
                                                     call.name().stringValue());
-                                    case FieldInstruction field ->
+                                    case FieldInstruction fieldAccess ->
                                             addMember(
-                                                    field.owner().asInternalName(),
-                                                    field.name().stringValue());
-                                    case InvokeDynamicInstruction lambda ->
-                                            lambda.bootstrapArgs()
+                                                    fieldAccess.owner().asInternalName(),
+                                                    fieldAccess.name().stringValue());
+                                    case InvokeDynamicInstruction dynamicCall ->
+                                            dynamicCall
+                                                    .bootstrapArgs()
                                                     .forEach(this::addMethodHandleTarget);
                                     default -> {}
                                 }
@@ -186,8 +198,8 @@ public final class Mentions {
         }
     }
 
-    private void addMethodHandleTarget(ConstantDesc argument) {
-        if (argument instanceof DirectMethodHandleDesc handle) {
+    private void addMethodHandleTarget(ConstantDesc bootstrapArgument) {
+        if (bootstrapArgument instanceof DirectMethodHandleDesc handle) {
             addMember(ClassFiles.internalName(handle.owner()), handle.methodName());
         }
     }

@@ -13,8 +13,8 @@ import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
-import dev.ironwright.invariants.estimate.UnboundedFields;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
+import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -32,29 +32,30 @@ import java.util.Optional;
 final class SymmetryStrategy {
 
     private final Instance instance;
-    private final Plan plan;
+    private final Plan requestedPlan;
     private final Control control;
     private final Progress.Listener listener;
     private final long startNanos = System.nanoTime();
 
-    SymmetryStrategy(Instance instance, Plan plan, Control control, Progress.Listener listener) {
+    SymmetryStrategy(
+            Instance instance, Plan requestedPlan, Control control, Progress.Listener listener) {
         this.instance = instance;
-        this.plan = plan;
+        this.requestedPlan = requestedPlan;
         this.control = control;
         this.listener = listener;
     }
 
     Report check() {
         var report =
-                switch (plan.symmetry()) {
-                    case OFF -> searchUnreduced("Symmetry reduction is disabled.");
-                    case ON -> searchReduced();
+                switch (requestedPlan.symmetry()) {
+                    case OFF -> searchWithoutSymmetry("Symmetry reduction is disabled.");
+                    case ON -> searchWithSymmetry();
                     case AUTO -> searchWithAutomaticSymmetry();
                 };
         var finalReport =
-                UnboundedFields.addForecast(
+                UnboundedFieldDetector.addForecast(
                                 declaresSymmetry() ? report : report.withSymmetry(SymmetryUse.NONE))
-                        .withPlan(plan);
+                        .withPlan(requestedPlan);
         listener.on(new Progress.Ended(finalReport));
         return finalReport;
     }
@@ -63,33 +64,39 @@ final class SymmetryStrategy {
         return !instance.setup().symmetries().isEmpty();
     }
 
-    private boolean canReduce() {
-        return plan.order() == Order.BREADTH_FIRST
-                && !plan.keepsGoing()
-                && plan.storage().identity() == Identity.FINGERPRINT
-                && plan.storage().checkpoints().isEmpty();
+    private boolean supportsSymmetryReduction() {
+        return requestedPlan.order() == Order.BREADTH_FIRST
+                && !requestedPlan.keepsGoing()
+                && requestedPlan.storage().identity() == Identity.FINGERPRINT
+                && requestedPlan.storage().checkpoints().isEmpty();
     }
 
     private Report searchWithAutomaticSymmetry() {
-        if (!declaresSymmetry() || !canReduce() || plan.maxStates() <= plan.many()) {
-            return searchUnreduced(
+        if (!declaresSymmetry()
+                || !supportsSymmetryReduction()
+                || requestedPlan.maxStates() <= requestedPlan.many()) {
+            return searchWithoutSymmetry(
                     "The state limit is too low to need symmetry reduction, or the"
                             + " search options do not support it.");
         }
-        var firstReport = search(plan.withSymmetry(Plan.Symmetry.OFF).withMaxStates(plan.many()));
+        var firstReport =
+                runSearch(
+                        requestedPlan
+                                .withSymmetry(Plan.Symmetry.OFF)
+                                .withMaxStates(requestedPlan.many()));
         if (!reachedStateLimit(firstReport)) {
             return firstReport.withSymmetry(
                     new SymmetryUse(
                             false,
                             "Symmetry reduction is skipped for fewer than %,d states."
-                                            .formatted(plan.many())
+                                            .formatted(requestedPlan.many())
                                     + " Use --symmetry on to force it."));
         }
-        var reducedReport = search(plan.withSymmetry(Plan.Symmetry.ON));
+        var reducedReport = runSearch(requestedPlan.withSymmetry(Plan.Symmetry.ON));
         var laterReport =
                 asymmetryError(reducedReport)
                         .map(modelError ->
-                                searchUnreduced(
+                                searchWithoutSymmetry(
                                         "The declared symmetry is wrong: " + modelError.what()))
                         .orElse(reducedReport);
         return deeperReport(firstReport, laterReport);
@@ -98,17 +105,17 @@ final class SymmetryStrategy {
     /// Chooses which of two searches to report. The later search is preferred, unless both
     /// stopped at a limit and the first one reached a greater depth.
     private static Report deeperReport(Report earlierReport, Report laterReport) {
-        if (laterReport.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
+        if (laterReport.verdict() instanceof Verdict.HoldsWithin(var limit, int laterDepth, var _)
                 && earlierReport.verdict()
-                        instanceof Verdict.HoldsWithin(var _, int firstDepth, var unreachedGoals)
-                && depth < firstDepth) {
+                        instanceof Verdict.HoldsWithin(var _, int earlierDepth, var unreachedGoals)
+                && laterDepth < earlierDepth) {
             var reason =
                     laterReport.symmetry().reduced()
                             ? "The search with symmetry reduction stopped at a smaller"
                                     + " depth, so the unreduced search is reported."
                             : laterReport.symmetry().why();
             return earlierReport
-                    .withVerdict(new Verdict.HoldsWithin(limit, firstDepth, unreachedGoals))
+                    .withVerdict(new Verdict.HoldsWithin(limit, earlierDepth, unreachedGoals))
                     .withSymmetry(new SymmetryUse(false, reason));
         }
         return laterReport;
@@ -126,13 +133,13 @@ final class SymmetryStrategy {
                 : Optional.empty();
     }
 
-    private Report searchUnreduced(String reason) {
-        return search(plan.withSymmetry(Plan.Symmetry.OFF))
+    private Report searchWithoutSymmetry(String reason) {
+        return runSearch(requestedPlan.withSymmetry(Plan.Symmetry.OFF))
                 .withSymmetry(new SymmetryUse(false, reason));
     }
 
-    private Report searchReduced() {
-        var report = search(plan.withSymmetry(Plan.Symmetry.ON));
+    private Report searchWithSymmetry() {
+        var report = runSearch(requestedPlan.withSymmetry(Plan.Symmetry.ON));
         return asymmetryError(report).isEmpty()
                 ? report
                 : report.withSymmetry(new SymmetryUse(false, "The declared symmetry is wrong."));
@@ -140,7 +147,7 @@ final class SymmetryStrategy {
 
     /// Runs a search. Optimizations run model code where a plain search does not, so if a call
     /// hangs there, the search is repeated without them, and with new tables.
-    private Report search(Plan searchPlan) {
+    private Report runSearch(Plan searchPlan) {
         var report = searchOnce(withRemainingTime(searchPlan));
         if (!hangs(report)) {
             return report;
@@ -156,7 +163,9 @@ final class SymmetryStrategy {
                             report.partialOrder().reduced()
                                     || report.census().distinct() >= searchPlan.many();
                 };
-        if (!mayHaveUsedPartialOrder || !canReduce() || searchPlan.symmetry() == Plan.Symmetry.ON) {
+        if (!mayHaveUsedPartialOrder
+                || !supportsSymmetryReduction()
+                || searchPlan.symmetry() == Plan.Symmetry.ON) {
             return report;
         }
         // The reduction evaluates claims on pairs of host states that may never occur together.
@@ -172,7 +181,8 @@ final class SymmetryStrategy {
     /// violations. Returns empty if that neither ends nor finds anything before the hang.
     private Optional<Report> searchByLevels(Plan searchPlan) {
         var levelPlan = withRemainingTime(searchPlan).withMaxDepth(Integer.MAX_VALUE - 1);
-        var maxTime = Comparators.min(levelPlan.maxTime(), plan.stepTime().multipliedBy(3));
+        var maxTime =
+                Comparators.min(levelPlan.maxTime(), requestedPlan.stepTime().multipliedBy(3));
         return Optional.of(searchOnce(levelPlan.withMaxTime(maxTime)))
                 .filter(it -> !hangs(it) && !(it.verdict() instanceof Verdict.HoldsWithin));
     }
@@ -187,9 +197,9 @@ final class SymmetryStrategy {
     }
 
     private Report searchOnce(Plan timedPlan) {
-        var tables = new Tables(instance, plan.optimizations());
+        var tables = new Tables(instance, requestedPlan.optimizations());
         return Explorer.explore(
-                tables, new Claims(tables), timedPlan, control, this::forwardProgress);
+                tables, new ClaimMonitor(tables), timedPlan, control, this::forwardProgress);
     }
 
     /// Forwards a progress event to the listener. End-of-search events are dropped, because

@@ -17,12 +17,12 @@ public final class Undecided {
     /// claims need the complete state graph, and a partial search cannot show that a goal is
     /// unreachable.
     ///
-    /// @param decided the names of the claims that already have a result
-    public static List<String> of(Model model, Collection<String> decided) {
+    /// @param decidedClaimNames the names of the claims that already have a result
+    public static List<String> of(Model model, Collection<String> decidedClaimNames) {
         return model.claims().stream()
                 .filter(claim -> claim.is(Temporal.class) || claim.is(Reachable.class))
                 .map(ClaimType::name)
-                .filter(name -> !decided.contains(name))
+                .filter(claimName -> !decidedClaimNames.contains(claimName))
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Painters;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
@@ -104,11 +104,14 @@ class CoverageTest {
 
     private static Counts count(Instance instance) {
         var counts = new Counts();
-        var stepper = new Stepper(instance);
+        var stepper = new SuccessorGenerator(instance);
         var claims = new StateClaims(instance);
         var seen = new HashSet<GlobalState>();
         var queue = new ArrayDeque<GlobalState>();
-        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(queue::add);
+        stepper.initialStates().stream()
+                .filter(claims::admits)
+                .filter(seen::add)
+                .forEach(queue::add);
         while (!queue.isEmpty()) {
             var state = queue.remove();
             for (var next : stepper.successors(state)) {
@@ -117,7 +120,7 @@ class CoverageTest {
                     queue.add(next.after());
                 }
             }
-            for (var each : stepper.disabled(state)) {
+            for (var each : stepper.disabledActions(state)) {
                 if (wasEvaluated(each)) {
                     // Coverage omits the name of the other host from a pair action's reason.
                     var reason = each.reason().replaceFirst("^with \\w+: ", "");

@@ -12,7 +12,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
@@ -47,11 +47,11 @@ class DisabledReasonTest {
 
     private static void walk(Instance instance, long seed) {
         var random = new SplittableRandom(seed);
-        var stepper = new Stepper(instance);
-        var state = stepper.initial().getFirst();
+        var stepper = new SuccessorGenerator(instance);
+        var state = stepper.initialStates().getFirst();
         for (int i = 0; i < 20; i++) {
             var successors = stepper.successors(state);
-            assertCovered(instance, state, successors, stepper.disabled(state));
+            assertCovered(instance, state, successors, stepper.disabledActions(state));
             if (successors.isEmpty()) {
                 return;
             }
@@ -172,9 +172,9 @@ class DisabledReasonTest {
     @Test
     void disabledReceiveActionsReportWhyTheyAreDisabled() {
         var instance = Model.of(Door.class).within(Map.of(), Optional.empty());
-        var stepper = new Stepper(instance);
+        var stepper = new SuccessorGenerator(instance);
         var reasons =
-                stepper.disabled(stepper.initial().getFirst()).stream()
+                stepper.disabledActions(stepper.initialStates().getFirst()).stream()
                         .map(it ->
                                 it.host().orElseThrow()
                                         + " "

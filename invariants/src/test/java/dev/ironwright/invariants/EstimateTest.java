@@ -10,7 +10,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
@@ -146,11 +146,14 @@ class EstimateTest {
     }
 
     private static boolean compareIfSmall(Instance instance) {
-        var stepper = new Stepper(instance);
+        var stepper = new SuccessorGenerator(instance);
         var claims = new StateClaims(instance);
         Set<GlobalState> seen = new HashSet<>();
         var queue = new ArrayDeque<GlobalState>();
-        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(queue::add);
+        stepper.initialStates().stream()
+                .filter(claims::admits)
+                .filter(seen::add)
+                .forEach(queue::add);
         while (!queue.isEmpty() && seen.size() < 1_000) {
             for (var next : stepper.successors(queue.remove())) {
                 if (claims.admits(next.after()) && seen.add(next.after())) {

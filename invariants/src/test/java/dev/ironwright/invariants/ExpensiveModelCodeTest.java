@@ -12,9 +12,9 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Constraint;
@@ -130,7 +130,7 @@ class ExpensiveModelCodeTest {
         EXPENSIVE_CALLS.set(0);
         var instance = Model.of(Star.class).within(new Star.Bounds(callback));
         var verdict =
-                Liveness.check(instance, plan, control, Progress.Listener.SILENT)
+                LivenessChecker.check(instance, plan, control, Progress.Listener.SILENT)
                         .report()
                         .verdict();
 
@@ -173,7 +173,7 @@ class ExpensiveModelCodeTest {
         var tables = new Tables(Model.of(Star.class).within(new Star.Bounds(Callback.CONSTRAINT)));
         var plan = new WalkPlan(Seeds.of(0), 1, 10, false, WalkPlan.Choice.UNIFORM);
         var verdict =
-                new RandomWalks(tables, Monitors.of(tables), plan)
+                new RandomWalkSimulator(tables, Monitors.of(tables), plan)
                         .run(controlToStop, _ -> {})
                         .verdict();
 

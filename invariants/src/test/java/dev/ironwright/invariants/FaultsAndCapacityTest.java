@@ -11,8 +11,8 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.TraceValidator;
@@ -242,7 +242,8 @@ class FaultsAndCapacityTest {
             var tables = new Tables(instance);
             var plan = new WalkPlan(1, 50, 20, true, WalkPlan.Choice.UNIFORM);
             var report =
-                    new RandomWalks(tables, Monitors.of(tables), plan).run(new Control(), _ -> {});
+                    new RandomWalkSimulator(tables, Monitors.of(tables), plan)
+                            .run(new Control(), _ -> {});
             assertInstanceOf(Verdict.Deadlock.class, report.verdict());
         }
     }
@@ -252,7 +253,9 @@ class FaultsAndCapacityTest {
         var instance = of(WriteFirst.class, 2);
         var trace =
                 Agreement.check(instance, Plan.DEFAULT).verdict().counterexample().orElseThrow();
-        var reasons = new Stepper(instance).disabled(trace.last()).stream().map(Disabled::reason);
+        var reasons =
+                new SuccessorGenerator(instance)
+                        .disabledActions(trace.last()).stream().map(Disabled::reason);
         assertEquals(3, reasons.filter(it -> it.endsWith("is full")).count());
         assertEquals("holds", Agreement.on(of(WriteFirst.class, 3), Plan.DEFAULT).verdict());
     }
@@ -298,14 +301,14 @@ class FaultsAndCapacityTest {
     @Test
     void aScenarioSelectsTheOutcomeOfACrash() {
         var instance = of(Torn.class, 3);
-        var stepper = new Stepper(instance);
-        var all = stepper.successors(stepper.initial().getFirst());
-        var line = new StepPatternWriter(instance).write(all.get(2), all).toString();
+        var stepper = new SuccessorGenerator(instance);
+        var all = stepper.successors(stepper.initialStates().getFirst());
+        var line = new StepPatternWriter(instance).patternFor(all.get(2), all).toString();
         assertEquals("crash: node0 => node0.n == 1", line);
         var scenario =
                 Scenario.parse(
                         "torn.scenario",
                         "Torn\nmodel: torn\n\n" + line + "\ncheck: violates Atomic\n");
-        assertEquals(List.of(), new ScenarioReplayer(instance).follow(scenario).problems());
+        assertEquals(List.of(), new ScenarioReplayer(instance).replay(scenario).failureMessages());
     }
 }

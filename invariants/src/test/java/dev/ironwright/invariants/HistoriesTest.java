@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.claims.Linearizability;
+import dev.ironwright.invariants.claims.LinearizabilityChecker;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.history.Counter;
 import dev.ironwright.protocols.history.History;
@@ -65,7 +65,7 @@ class HistoriesTest {
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
     void linearizabilityCheckMatchesBruteForceOnShortRandomHistories(
             String service, int executions) {
-        var checker = new Linearizability();
+        var checker = new LinearizabilityChecker();
 
         Sweeps.forEach(
                 Sweeps.range(0, 30),
@@ -92,7 +92,7 @@ class HistoriesTest {
 
     private static void assertAgreement(
             String service, int executions, int historyCount, boolean abandons) {
-        var checker = new Linearizability();
+        var checker = new LinearizabilityChecker();
         var seeds = Sweeps.anchoredRange(0, historyCount).toArray();
 
         long linearizable =
@@ -122,7 +122,7 @@ class HistoriesTest {
     /// Asserts that the linearizability checker agrees with a brute-force check. Returns
     /// whether the events are linearizable.
     private static boolean assertSameVerdict(
-            Linearizability checker,
+            LinearizabilityChecker checker,
             List<Event> events,
             Sequential<?, ?> specification,
             int executions) {
@@ -146,7 +146,7 @@ class HistoriesTest {
     /// linearizable, and adding the next event must make it non-linearizable. Each result
     /// suggested in place of that event must be linearizable.
     private static void assertExplanationIsCorrect(HistoryClaim claim, int executions) {
-        var why = (Why.NoOrder) Explanation.of(claim, List.of());
+        var why = (Why.NoOrder) ViolationDiagnosis.diagnose(claim, List.of());
         var definition = new Definition(claim.specification, executions);
         assertTrue(definition.allows(why.events().subList(0, why.explained())));
         assertFalse(definition.allows(why.events().subList(0, why.explained() + 1)));

@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.*;
@@ -115,9 +115,9 @@ class PairActionTest {
 
     @Test
     void reasonForDisabledTwoHostActionNamesTheSecondHost() {
-        var stepper = new Stepper(counters(Map.of("replicas", "2")));
+        var stepper = new SuccessorGenerator(counters(Map.of("replicas", "2")));
         var reasons =
-                stepper.disabled(stepper.initial().getFirst()).stream()
+                stepper.disabledActions(stepper.initialStates().getFirst()).stream()
                         .map(Disabled::reason)
                         .toList();
         assertEquals(
@@ -137,7 +137,7 @@ class PairActionTest {
     void twoHostActionDisablesPartialOrderReductionAndReportSaysWhy() {
         assertEquals(
                 Optional.of("two hosts act together: Merge"),
-                PartialOrderSupport.obstacle(counters(Map.of())));
+                PartialOrderSupport.whyUnsupported(counters(Map.of())));
     }
 
     /// Has a pair action whose second role is not declared.

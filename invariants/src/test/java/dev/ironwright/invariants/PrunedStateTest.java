@@ -12,7 +12,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
@@ -195,7 +195,7 @@ class PrunedStateTest {
         var instance = counting(first, 30, horizon);
         var tables = new Tables(instance);
         var simulationReport =
-                new RandomWalks(
+                new RandomWalkSimulator(
                                 tables,
                                 Monitors.of(tables),
                                 new WalkPlan(1, 1, 9, true, WalkPlan.Choice.UNIFORM))

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
@@ -138,8 +138,8 @@ class ReadHostsTest {
 
     @Test
     void disabledGlobalActionIsReportedWithReasonAndWithoutHost() {
-        var stepper = new Stepper(workshop(Map.of()));
-        var disabled = stepper.disabled(stepper.initial().getFirst());
+        var stepper = new SuccessorGenerator(workshop(Map.of()));
+        var disabled = stepper.disabledActions(stepper.initialStates().getFirst());
         assertEquals("nothing is new", disabled.getFirst().reason());
         assertEquals(Optional.empty(), disabled.getFirst().host());
     }
@@ -148,6 +148,6 @@ class ReadHostsTest {
     void readingAllHostsDisablesPartialOrderReduction() {
         assertEquals(
                 Optional.of("hosts share variables"),
-                PartialOrderSupport.obstacle(workshop(Map.of())));
+                PartialOrderSupport.whyUnsupported(workshop(Map.of())));
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.*;
@@ -91,10 +91,10 @@ class StepConstraintTest {
 
     @Test
     void prunedStepIsDisabledWithConstraintReason() {
-        var stepper = new Stepper(counting(Map.of("most", "0")));
-        var start = stepper.initial().getFirst();
+        var stepper = new SuccessorGenerator(counting(Map.of("most", "0")));
+        var start = stepper.initialStates().getFirst();
         assertTrue(stepper.successors(start).isEmpty());
-        var reasons = stepper.disabled(start).stream().map(Disabled::reason).toList();
+        var reasons = stepper.disabledActions(start).stream().map(Disabled::reason).toList();
         assertEquals("[bounds: counts no further]", reasons.toString());
     }
 

@@ -17,7 +17,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.ImpureCounter;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
@@ -214,11 +214,11 @@ class SymbolicSearchTest {
                 }
                 """;
         var result =
-                Liveness.check(
+                LivenessChecker.check(
                         counters(2, 3, claim), PLAN, new Control(), Progress.Listener.SILENT);
 
         assertEquals(Verdict.Limit.UNSUPPORTED, limit(result.report()));
-        assertEquals(List.of("Ends"), result.undecided());
+        assertEquals(List.of("Ends"), result.undecidedClaimNames());
     }
 
     @Test
@@ -274,8 +274,8 @@ class SymbolicSearchTest {
                         .census();
 
         var trial = SymbolicTrial.run(instance, PLAN, explicit, new Control()).orElseThrow();
-        assertTrue(trial.conclusive());
-        assertEquals(BigInteger.TEN.pow(12), trial.census().states());
+        assertTrue(trial.isConclusive());
+        assertEquals(BigInteger.TEN.pow(12), trial.statistics().states());
 
         var fast = new Census(1_000_000_000, 0, 1, 0, 0, Duration.ofSeconds(1));
         var brief = PLAN.withMaxTime(Duration.ofMillis(200));

@@ -164,10 +164,10 @@ class ViolationDiagnosisTest {
         var claim = new Cups.FirstIsSecond(new At<>(cup, new Cup(2)));
         assertEquals(
                 new Why.WrongWitness(Optional.of(drops.getFirst()), drops.getLast()),
-                Explanation.of(claim, drops));
+                ViolationDiagnosis.diagnose(claim, drops));
         assertEquals(
                 new Why.NoWitness(Optional.of(drops.getFirst()), 1),
-                Explanation.of(claim, drops.subList(0, 1)));
+                ViolationDiagnosis.diagnose(claim, drops.subList(0, 1)));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.launcher.cli.Commands;
+import dev.ironwright.launcher.cli.CommandDispatcher;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProcessEnvironment;
 import dev.ironwright.launcher.console.ProcessOutput;
 
@@ -16,7 +16,7 @@ import java.util.List;
 /// The entry point. Opens the window if there are no arguments, and otherwise runs a command.
 public final class Main {
 
-    private static final int BUFFER = 1 << 13;
+    private static final int OUTPUT_BUFFER_BYTES = 1 << 13;
 
     private Main() {}
 
@@ -24,22 +24,24 @@ public final class Main {
         var arguments = List.of(args);
         var out = new ProcessOutput(new FileOutputStream(FileDescriptor.out));
         var err = new ProcessOutput(new FileOutputStream(FileDescriptor.err));
-        var console = new Console(utf8Stream(out), utf8Stream(err), ProcessEnvironment.ofProcess());
-        var commands = new Commands(console);
+        var console =
+                new Console(
+                        utf8Stream(out), utf8Stream(err), ProcessEnvironment.ofCurrentProcess());
+        var commands = new CommandDispatcher(console);
         if (!arguments.isEmpty() && !arguments.getFirst().equals("window")) {
-            Interruption.listen(() -> commands.reportInterrupt(arguments, out));
+            InterruptHandler.installSignalHandlers(() -> commands.reportInterrupt(arguments, out));
         }
-        int exit = commands.run(arguments);
-        Interruption.commandFinished();
+        int exitCode = commands.run(arguments);
+        InterruptHandler.commandFinished();
         // YARN reports a driver that calls System.exit as failed, even with status 0.
-        if (exit != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
-            System.exit(exit);
+        if (exitCode != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
+            System.exit(exitCode);
         }
     }
 
     /// Runs a command line without a terminal, and returns its exit code.
     public static int run(String[] args, PrintStream out, PrintStream err) {
-        return new Commands(new Console(out, err, ProcessEnvironment.withoutTerminal()))
+        return new CommandDispatcher(new Console(out, err, ProcessEnvironment.withoutTerminal()))
                 .run(List.of(args));
     }
 
@@ -47,6 +49,8 @@ public final class Main {
     /// requires that encoding.
     private static PrintStream utf8Stream(ProcessOutput output) {
         return new PrintStream(
-                new BufferedOutputStream(output, BUFFER), true, StandardCharsets.UTF_8);
+                new BufferedOutputStream(output, OUTPUT_BUFFER_BYTES),
+                true,
+                StandardCharsets.UTF_8);
     }
 }

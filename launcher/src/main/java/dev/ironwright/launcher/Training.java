@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// successor generation, so that the JVM starts with their classes and method profiles.
 public final class Training {
 
-    private static final List<String> BUILT_IN =
+    private static final List<String> BUILT_IN_CHECK_ARGUMENTS =
             List.of(
                     "raft --set candidates=0",
                     "ring-buffer --set writers=3 --set size=4 --set numbers=200",
@@ -19,14 +19,14 @@ public final class Training {
     ///
     /// @param args the source folder of `two-phase-commit`, which makes the compiler run too
     public static void main(String[] args) {
-        int exit = check(args[0], "--set", "resourceManagers=6", "--format", "json");
-        for (var model : BUILT_IN) {
-            exit = Math.max(exit, check(model.split(" ", -1)));
+        int exitCode = runCheck(args[0], "--set", "resourceManagers=6", "--format", "json");
+        for (var checkArguments : BUILT_IN_CHECK_ARGUMENTS) {
+            exitCode = Math.max(exitCode, runCheck(checkArguments.split(" ", -1)));
         }
-        System.exit(exit);
+        System.exit(exitCode);
     }
 
-    private static int check(String... options) {
+    private static int runCheck(String... options) {
         var commandLine = Stream.concat(Stream.of("check"), Stream.of(options));
         return Main.run(commandLine.toArray(String[]::new), System.out, System.err);
     }

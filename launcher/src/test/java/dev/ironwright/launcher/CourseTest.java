@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.launcher.grading.Lab;
-import dev.ironwright.launcher.grading.Level;
+import dev.ironwright.launcher.grading.CourseLab;
+import dev.ironwright.launcher.grading.LabLevel;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -159,9 +159,9 @@ class CourseTest {
                 studentFile,
                 Files.readString(Path.of("src/test/resources/course/lock/HandOver.java")));
         int points =
-                Lab.read(lab).levels().stream()
-                        .filter(level -> !level.hidden())
-                        .mapToInt(Level::points)
+                CourseLab.read(lab).levels().stream()
+                        .filter(level -> !level.usesHiddenClaims())
+                        .mapToInt(LabLevel::maxPoints)
                         .sum();
         assertEquals("%d of %1$d points.".formatted(points), Run.of(grade).verdict());
     }

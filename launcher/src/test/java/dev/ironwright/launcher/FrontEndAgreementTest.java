@@ -12,10 +12,10 @@ import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.InductionViewModel;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.BannerViewModel;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunViewModel;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Analyses;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.SimpleObjectProperty;
@@ -42,7 +42,7 @@ class FrontEndAgreementTest {
                     thrown -> {
                         throw new AssertionError(thrown);
                     });
-    private final Analyses samples = new Analyses(threads);
+    private final BackgroundAnalyses samples = new BackgroundAnalyses(threads);
 
     @ParameterizedTest
     @CsvSource({
@@ -53,7 +53,7 @@ class FrontEndAgreementTest {
         "alternating-bit:unlucky, 100, false"
     })
     void windowBannerMatchesTheCheckCommand(String modelName, int depth, boolean mustWarn) {
-        var run = new RunViewModel(Services.real().check(), threads);
+        var run = new RunViewModel(BackendServices.production().modelChecker(), threads);
         var model =
                 new BannerViewModel(
                         run,
@@ -61,10 +61,10 @@ class FrontEndAgreementTest {
                         new SimpleStringProperty(""),
                         new SimpleObjectProperty<>(Optional.empty()));
         var subject = subject(modelName);
-        run.start(subject.withPlan(subject.plan().withMaxDepth(depth)));
+        run.startSearch(subject.withPlan(subject.searchPlan().withMaxDepth(depth)));
         var banner = model.banner().get();
         var terminal = Run.of("check", modelName, "--workers", "1", "--max-depth", "" + depth);
-        var windowText = banner.headline() + " " + banner.detail();
+        var windowText = banner.headline() + " " + banner.detailText();
         assertTrue(windowText.startsWith(modelName + " · " + terminal.verdict()), windowText);
         assertEquals(warnings(terminal), banner.warnings().lines().toList());
         assertEquals(terminal.exit() == 0, banner.severity() == Severity.GOOD);
@@ -74,26 +74,28 @@ class FrontEndAgreementTest {
     @ParameterizedTest
     @CsvSource({"lock, 2", "lock:announces-the-next, 100"})
     void windowAndCommandReportTheSameSimulation(String modelName, String depth) {
-        samples.form().seedProperty().set("1");
-        samples.form().walksProperty().set("100");
-        samples.form().depthProperty().set(depth);
-        samples.simulate(subject(modelName), _ -> "");
+        samples.simulationForm().seedTextProperty().set("1");
+        samples.simulationForm().walkCountTextProperty().set("100");
+        samples.simulationForm().maxDepthTextProperty().set(depth);
+        samples.startSimulation(subject(modelName), _ -> "");
         assertAgrees(
-                samples.simulation().reportProperty().get(),
+                samples.simulation().reportLinesProperty().get(),
                 Run.of("simulate", modelName, "--seed", "1", "--max-depth", depth));
     }
 
     @Test
     void windowAndCommandReportTheSameEstimate() {
-        samples.estimate(subject("lock"), _ -> "");
-        assertAgrees(samples.estimation().reportProperty().get(), Run.of("estimate", "lock"));
+        samples.startSizeEstimation(subject("lock"), _ -> "");
+        assertAgrees(
+                samples.sizeEstimation().reportLinesProperty().get(), Run.of("estimate", "lock"));
     }
 
     @Test
     void windowAndCommandBothRefuseToMutateAViolatedModel() {
         var modelName = "lock:announces-the-next";
-        samples.mutate(subject(modelName), "");
-        assertAgrees(samples.mutation().reportProperty().get(), Run.of("mutate", modelName));
+        samples.startMutationTesting(subject(modelName), "");
+        assertAgrees(
+                samples.mutationTesting().reportLinesProperty().get(), Run.of("mutate", modelName));
     }
 
     @Tag("integration")
@@ -101,9 +103,9 @@ class FrontEndAgreementTest {
     void windowAndCommandBothRefuseToGenerateAViolatedModel(
             @TempDir Path window, @TempDir Path terminal) {
         var modelName = "lock:announces-the-next";
-        samples.generate(subject(modelName), window, "");
+        samples.startCodeGeneration(subject(modelName), window, "");
         assertAgrees(
-                samples.generation().reportProperty().get(),
+                samples.codeGeneration().reportLinesProperty().get(),
                 Run.of("generate", modelName, "--workers", "1", "--out", terminal.toString()));
     }
 
@@ -112,13 +114,15 @@ class FrontEndAgreementTest {
         var loaded = Loader.load("lock");
         var instance =
                 loaded.model().within(Map.of("hosts", "2", "lastEpoch", "2"), Optional.empty());
-        var claims = new ClaimsPageViewModel(Services.real(), threads);
-        claims.show(loaded);
+        var claims = new ClaimsPageViewModel(BackendServices.production(), threads);
+        claims.showClaims(loaded);
         claims.induction()
-                .check(new Subject("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
-        var done = (InductionViewModel.State.Done) claims.induction().stateProperty().get();
+                .checkInduction(
+                        new ConfiguredModel(
+                                "lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
+        var done = (InductionViewModel.State.Finished) claims.induction().stateProperty().get();
         assertAgrees(
-                ReportLine.of(done.subject(), new InductionDocument(done.report()).summary()),
+                ReportLine.of(done.subject(), new InductionDocument(done.report()).summaryReport()),
                 Run.of(
                         "induct",
                         "lock",
@@ -149,10 +153,10 @@ class FrontEndAgreementTest {
                 .toList();
     }
 
-    private static Subject subject(String modelName) {
+    private static ConfiguredModel subject(String modelName) {
         var loaded = Loader.load(modelName);
         var settings = loaded.variant().map(Variant::settings).orElse(Map.of());
-        return new Subject(
+        return new ConfiguredModel(
                 modelName,
                 loaded,
                 loaded.model().within(settings, Optional.empty()),

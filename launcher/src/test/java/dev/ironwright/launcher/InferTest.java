@@ -227,7 +227,8 @@ class InferTest {
         assertTrue(run.unwrappedErr().contains(expectedMessage), run::err);
     }
 
-    /// Restricted to its reachable values, a single record would make every true invariant inductive.
+    /// Restricted to its reachable values, a single record would make every true invariant
+    /// inductive.
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"induct", "infer"})
@@ -256,7 +257,7 @@ class InferTest {
                         "lamport-mutex",
                         "log-shipping")) {
             var variantFolder = root.resolve(model.replace("-", ""));
-            var candidates = InductionCheck.candidates(Loader.load(model).model());
+            var candidates = InductionCheck.candidateInvariantNames(Loader.load(model).model());
             try (var files =
                     Files.isDirectory(variantFolder)
                             ? Files.list(variantFolder)

@@ -114,7 +114,7 @@ class InputLimitsTest {
                 {"#meta":{"packet":{},"position":1},"hosts":{"#map":[]},"network":{"#map":[[1,2],[3,4]]}},
                 {"#meta":{"action":"A","host":"a","params":{"a":1},"sent":[1]},"hosts":{"#map":[]},"network":[]}]}
                 """;
-        assertEquals(3, ItfFile.read(intact).story().length());
+        assertEquals(3, ItfFile.read(intact).trace().stateCount());
         var tokens =
                 List.of(
                         "", "null", "true", "[]", "{}", "\"a\"", "1", "-1", "1e99999", ",",
@@ -130,7 +130,7 @@ class InputLimitsTest {
                                     at + random.nextInt(4),
                                     tokens.get(random.nextInt(tokens.size())));
             try {
-                assertTrue(ItfFile.read(text.toString()).story().length() > 0);
+                assertTrue(ItfFile.read(text.toString()).trace().stateCount() > 0);
             } catch (ItfException _) {
                 rejectedCount++;
             }

@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.internal.check.CheckDocument;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.PortableInstance;
 import dev.ironwright.workbench.run.Banner;
@@ -72,8 +72,11 @@ class PitfallsTest {
         var loaded = Loader.load(model);
         var local = loaded.model().within(Map.of(), Optional.empty());
         var remote = PortableInstance.of(local).instance();
-        var report = Liveness.check(remote, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
-        return Banner.of("model", new CheckDocument(report, loaded.sources(), false).summary());
+        var report =
+                LivenessChecker.check(
+                        remote, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
+        return Banner.of(
+                "model", new CheckDocument(report, loaded.sources(), false).summaryReport());
     }
 
     @Test

@@ -8,11 +8,11 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace.Transition;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.report.machine.Machines;
 import dev.ironwright.invariants.report.machine.StateMachine;
+import dev.ironwright.invariants.report.machine.StateMachineExtractor;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
@@ -56,12 +56,14 @@ class StatesTest {
                 Loader.load(model).model().claiming(List.of()).within(settings, Optional.empty());
         var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.OFF).withDeadlock(false);
         var report = Checker.check(instance, plan, new Control(), _ -> {});
-        var machines = Machines.of(report);
+        var machines = StateMachineExtractor.of(report);
         var states = report.census().distinct();
-        var subjects = machines.subjects();
-        assertEquals(states <= Machines.MOST_OF_SYSTEM, subjects.contains(Machines.SYSTEM));
+        var subjects = machines.subjectNames();
+        assertEquals(
+                states <= StateMachineExtractor.MAX_SYSTEM_STATES,
+                subjects.contains(StateMachineExtractor.SYSTEM_SUBJECT));
         for (var subject : subjects) {
-            var machine = machines.machine(subject, machines.fields(subject));
+            var machine = machines.buildMachine(subject, machines.fieldNamesOf(subject));
             assertEquals(
                     reachableTransitions(instance, machine), diagramTransitions(machine), subject);
         }
@@ -73,26 +75,26 @@ class StatesTest {
             int node = i;
             machine.nodes()
                     .get(i)
-                    .staying()
-                    .forEach(step -> transitions.add(node + " " + step.action() + " " + node));
+                    .selfLoopLabels()
+                    .forEach(step -> transitions.add(node + " " + step.actionName() + " " + node));
         }
         machine.edges()
                 .forEach(edge ->
-                        edge.steps()
+                        edge.transitionLabels()
                                 .forEach(step ->
                                         transitions.add(
-                                                edge.from()
+                                                edge.sourceNodeIndex()
                                                         + " "
-                                                        + step.action()
+                                                        + step.actionName()
                                                         + " "
-                                                        + edge.to())));
+                                                        + edge.targetNodeIndex())));
         return transitions;
     }
 
     private static Set<String> reachableTransitions(Instance instance, StateMachine machine) {
-        var stepper = new Stepper(instance);
+        var stepper = new SuccessorGenerator(instance);
         var claims = new StateClaims(instance);
-        var seen = new HashSet<>(stepper.initial());
+        var seen = new HashSet<>(stepper.initialStates());
         var next = new ArrayDeque<>(seen);
         var transitions = new TreeSet<String>();
         while (!next.isEmpty()) {
@@ -100,7 +102,8 @@ class StatesTest {
             for (var transition : stepper.successors(state)) {
                 boolean withinConstraints = claims.admits(transition.after());
                 // Host states are also recorded for global states that a constraint prunes.
-                if (withinConstraints || !machine.subject().equals(Machines.SYSTEM)) {
+                if (withinConstraints
+                        || !machine.subjectName().equals(StateMachineExtractor.SYSTEM_SUBJECT)) {
                     add(machine, state, transition, transitions);
                 }
                 if (withinConstraints && seen.add(transition.after())) {
@@ -113,32 +116,32 @@ class StatesTest {
 
     private static void add(
             StateMachine machine, GlobalState state, Transition transition, Set<String> to) {
-        if (machine.subject().equals(Machines.SYSTEM)) {
+        if (machine.subjectName().equals(StateMachineExtractor.SYSTEM_SUBJECT)) {
             to.add(
                     "%d %s %d"
                             .formatted(
-                                    machine.nodeOf(state),
+                                    machine.nodeIndexOf(state),
                                     name(transition.step()),
-                                    machine.nodeOf(transition.after())));
+                                    machine.nodeIndexOf(transition.after())));
             return;
         }
         switch (transition.step()) {
             case Step.Taken(var host, var action, var _, var _) -> {
-                if (List.of(host.role(), host.toString()).contains(machine.subject())) {
+                if (List.of(host.role(), host.toString()).contains(machine.subjectName())) {
                     var name = action.getClass().getSimpleName();
                     to.add(local(machine, state, transition, host, name));
-                } else if (machine.subject().equals("shared")
+                } else if (machine.subjectName().equals("shared")
                         && !state.shared().equals(transition.after().shared())) {
                     to.add(shared(machine, state, transition, action));
                 }
             }
             case Step.Shared(var action) -> {
-                if (machine.subject().equals("shared")) {
+                if (machine.subjectName().equals("shared")) {
                     to.add(shared(machine, state, transition, action));
                 }
             }
             case Step.Crash(var host) -> {
-                if (List.of(host.role(), host.toString()).contains(machine.subject())) {
+                if (List.of(host.role(), host.toString()).contains(machine.subjectName())) {
                     to.add(local(machine, state, transition, host, "crashes"));
                 }
             }
@@ -162,20 +165,20 @@ class StatesTest {
             HostId host,
             String name) {
         int hostIndex = state.hosts().stream().map(it -> it.id()).toList().indexOf(host);
-        return machine.nodeOf(state.hosts().get(hostIndex).state())
+        return machine.nodeIndexOf(state.hosts().get(hostIndex).state())
                 + " "
                 + name
                 + " "
-                + machine.nodeOf(transition.after().hosts().get(hostIndex).state());
+                + machine.nodeIndexOf(transition.after().hosts().get(hostIndex).state());
     }
 
     private static String shared(
             StateMachine machine, GlobalState state, Transition transition, Object action) {
-        return machine.nodeOf(state.shared().orElseThrow())
+        return machine.nodeIndexOf(state.shared().orElseThrow())
                 + " "
                 + action.getClass().getSimpleName()
                 + " "
-                + machine.nodeOf(transition.after().shared().orElseThrow());
+                + machine.nodeIndexOf(transition.after().shared().orElseThrow());
     }
 
     @Test

@@ -162,7 +162,7 @@ class SymbolicCheckTest {
     void incompleteCheckAndEstimateRecommendSymbolicSearch() throws IOException {
         var model = counters("set: hosts=2\n");
 
-        System.setProperty(SymbolicTrial.STATE_BUDGET, "10000000000000");
+        System.setProperty(SymbolicTrial.STATE_BUDGET_PROPERTY, "10000000000000");
         try {
             var check = Run.of("check", model, "--set", "hosts=12", "--max-states", "100000");
             var estimate = Run.of("estimate", model, "--set", "hosts=12", "--max-time", "3s");
@@ -170,7 +170,7 @@ class SymbolicCheckTest {
                 assertTrue(run.out().contains("Try --search symbolic."), run.out());
             }
         } finally {
-            System.clearProperty(SymbolicTrial.STATE_BUDGET);
+            System.clearProperty(SymbolicTrial.STATE_BUDGET_PROPERTY);
         }
     }
 

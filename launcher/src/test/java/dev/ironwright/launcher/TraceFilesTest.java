@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.itf.Origin;
+import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
@@ -62,18 +62,18 @@ class TraceFilesTest {
 
     private static void assertAccepted(Instance instance, Trace trace) {
         var origin =
-                new Origin(
+                new TraceOrigin(
                         "model",
                         Optional.empty(),
                         instance.model().bounds().values(instance.bounds()),
                         instance.setup().network(),
                         "violated",
                         Optional.of("Claim"));
-        var text = ItfFile.text(ItfTrace.json(origin, TraceTree.of(trace, instance)));
+        var text = ItfFile.formatTrace(ItfWriter.traceJson(origin, TraceTree.of(trace, instance)));
         var file = ItfFile.read(text);
-        assertEquals(Optional.of("violated Claim"), file.verdict());
-        var answer = new ItfReplay(instance).follow(file.story());
-        var accepted = assertInstanceOf(ItfReplay.Answer.Accepted.class, answer);
+        assertEquals(Optional.of("violated Claim"), file.recordedVerdict());
+        var answer = new ItfReplay(instance).replay(file.trace());
+        var accepted = assertInstanceOf(ItfReplay.ReplayResult.Accepted.class, answer);
         assertEquals(trace, accepted.trace());
     }
 
@@ -83,8 +83,8 @@ class TraceFilesTest {
 
     private static Trace walk(Instance instance, long seed) {
         var random = new SplittableRandom(seed);
-        var stepper = new Stepper(instance);
-        var starts = stepper.initial();
+        var stepper = new SuccessorGenerator(instance);
+        var starts = stepper.initialStates();
         var trace = new Trace(starts.get(random.nextInt(starts.size())), List.of());
         for (var i = 0; i < STEPS; i++) {
             var steps = stepper.successors(trace.last());

@@ -42,14 +42,14 @@ public sealed interface Action<S>
         return new Outcome.Stay<>();
     }
 
-    /// Returns a transition to the state `next`.
-    default Outcome.Move<S> to(S next) {
-        return Outcome.to(next);
+    /// Returns a transition to the state `nextState`.
+    default Outcome.Move<S> to(S nextState) {
+        return Outcome.to(nextState);
     }
 
     /// Returns a nondeterministic choice between two transitions. Both are explored.
-    default Outcome<S> oneOf(Outcome.Move<S> one, Outcome.Move<S> other) {
-        return new Outcome.OneOf<>(List.of(one, other));
+    default Outcome<S> oneOf(Outcome.Move<S> firstMove, Outcome.Move<S> secondMove) {
+        return new Outcome.OneOf<>(List.of(firstMove, secondMove));
     }
 
     /// Returns a nondeterministic choice among transitions. An empty list disables the action.

@@ -17,27 +17,27 @@ public record AssumedBound(Optional<Class<? extends Claim>> constraint, String r
         constraint.ifPresent(AssumedBound::requireConstraint);
     }
 
-    private static void requireConstraint(Class<?> type) {
-        if (!type.isRecord()
-                || !(Constraint.class.isAssignableFrom(type)
-                        || StepConstraint.class.isAssignableFrom(type))) {
+    private static void requireConstraint(Class<?> constraintClass) {
+        if (!constraintClass.isRecord()
+                || !(Constraint.class.isAssignableFrom(constraintClass)
+                        || StepConstraint.class.isAssignableFrom(constraintClass))) {
             throw new IllegalArgumentException(
-                    type.getSimpleName()
+                    constraintClass.getSimpleName()
                             + " cannot be assumed; name a Constraint or StepConstraint record");
         }
     }
 
     /// Returns the reason for which a setup assumes a constraint, if it does.
     public static Optional<String> reasonFor(Setup setup, Class<?> constraint) {
-        return find(setup, Optional.of(constraint));
+        return findReason(setup, Optional.of(constraint));
     }
 
     /// Returns the reason for which a setup assumes that time ends, if it does.
     public static Optional<String> reasonForLastTick(Setup setup) {
-        return find(setup, Optional.empty());
+        return findReason(setup, Optional.empty());
     }
 
-    private static Optional<String> find(Setup setup, Optional<?> constraint) {
+    private static Optional<String> findReason(Setup setup, Optional<?> constraint) {
         return setup.assumptionsOfType(AssumedBound.class).stream()
                 .filter(bound -> bound.constraint.equals(constraint))
                 .map(AssumedBound::reason)

@@ -20,8 +20,8 @@ public non-sealed interface Chain extends Temporal {
     /// Starts a link. Complete it by naming the helpful step with a method of [Link.Start].
     ///
     /// @param name a description of the condition, for reports
-    /// @param in whether the condition holds in the current state
-    default Link.Start link(String name, boolean in) {
-        return new Link.Start(name, in);
+    /// @param conditionHolds whether the condition holds in the current state
+    default Link.Start link(String name, boolean conditionHolds) {
+        return new Link.Start(name, conditionHolds);
     }
 }

@@ -31,7 +31,7 @@ public enum Colour {
                             .orElseGet(() -> forNumber(ordinalOf(constant) + 1L));
             case Number number -> forNumber(number.longValue());
             case HostId host -> forNumber(host.index() + 1L);
-            case Boolean flag -> flag ? GREEN : GRAY;
+            case Boolean booleanValue -> booleanValue ? GREEN : GRAY;
             default ->
                     throw new IllegalArgumentException(
                             ("the value %s has no colour; pass a Colour, a number, a"

@@ -36,15 +36,18 @@ public record Environment(
 
     /// Returns the initial environment: all hosts up, no partition, and clocks at 0.
     public static Environment initial(Faults faults, List<HostId> hosts) {
-        var crashes = ImmutableMap.<String, Integer>builder();
-        faults.crashes().forEach(each -> crashes.put(Setup.Role.nameOf(each.state()), each.most()));
+        var crashBudgets = ImmutableMap.<String, Integer>builder();
+        faults.crashes()
+                .forEach(roleCrashes ->
+                        crashBudgets.put(
+                                Setup.Role.nameOf(roleCrashes.state()), roleCrashes.most()));
         var clocks = ImmutableMap.<HostId, Clock>builder();
         if (faults.clocks().isPresent()) {
             hosts.forEach(host -> clocks.put(host, new Clock(0)));
         }
         var budget =
                 new Budget(
-                        crashes.buildOrThrow(),
+                        crashBudgets.buildOrThrow(),
                         faults.drops(),
                         faults.duplicates(),
                         faults.partitions());
@@ -56,10 +59,11 @@ public record Environment(
         return !down.contains(host);
     }
 
-    /// Returns true unless a partition blocks packets from `one` to `other`.
-    public boolean connects(HostId one, HostId other) {
-        return groups.stream().noneMatch(group -> group.contains(other))
-                || groups.stream().anyMatch(group -> group.contains(other) && group.contains(one));
+    /// Returns true unless a partition blocks packets from `sender` to `receiver`.
+    public boolean connects(HostId sender, HostId receiver) {
+        return groups.stream().noneMatch(group -> group.contains(receiver))
+                || groups.stream()
+                        .anyMatch(group -> group.contains(receiver) && group.contains(sender));
     }
 
     /// Returns the host's clock, or tick 0 if it has none.

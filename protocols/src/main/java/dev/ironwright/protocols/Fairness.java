@@ -33,17 +33,17 @@ public sealed interface Fairness extends Assumption {
 
         /// Returns fairness for the steps of `action` that satisfy `condition`.
         @SuppressWarnings("unchecked") // evaluated only for this action, whose state type is S
-        static <S, A extends Action<S>> OneOf when(
-                Class<A> action, BiPredicate<A, S> condition, boolean strong) {
+        static <S, A extends Action<S>> OneOf conditional(
+                Class<A> action, BiPredicate<A, S> condition, boolean isStrong) {
             BiPredicate<Action<?>, Object> untypedCondition =
-                    (taken, state) -> condition.test(action.cast(taken), (S) state);
-            return new OneOf(List.of(action), strong, Optional.of(untypedCondition));
+                    (takenAction, state) -> condition.test(action.cast(takenAction), (S) state);
+            return new OneOf(List.of(action), isStrong, Optional.of(untypedCondition));
         }
 
-        /// Returns true if this assumption covers the action in the state `self`.
-        public boolean includes(Action<?> action, Object self) {
+        /// Returns true if this assumption covers the action in the state `hostState`.
+        public boolean includes(Action<?> action, Object hostState) {
             return actions.contains(action.getClass())
-                    && when.map(it -> it.test(action, self)).orElse(true);
+                    && when.map(it -> it.test(action, hostState)).orElse(true);
         }
     }
 

@@ -59,17 +59,18 @@ public record Faults(
             Optional<Function<H, List<H>>> choices) {
 
         /// Crashes with a single outcome.
-        public Crashes(Class<H> state, int most, UnaryOperator<H> survives) {
-            this(state, most, survives, Optional.empty());
+        public Crashes(Class<H> stateClass, int maxCrashes, UnaryOperator<H> stateAfterCrash) {
+            this(stateClass, maxCrashes, stateAfterCrash, Optional.empty());
         }
 
         /// Returns the distinct states in which a crash can leave a host.
-        public List<H> outcomes(H before) {
-            var states =
+        public List<H> outcomes(H stateBeforeCrash) {
+            var statesAfterCrash =
                     choices.isPresent()
-                            ? choices.get().apply(before).stream()
-                            : Stream.of(survives.apply(before));
-            return states.map(it ->
+                            ? choices.get().apply(stateBeforeCrash).stream()
+                            : Stream.of(survives.apply(stateBeforeCrash));
+            return statesAfterCrash
+                    .map(it ->
                             Objects.requireNonNull(
                                     it, "the state after a crash is null; return a host state"))
                     .distinct()
@@ -86,12 +87,12 @@ public record Faults(
     public Faults {
         crashes = List.copyOf(crashes);
         kinds = Sets.immutableEnumSet(kinds);
-        crashes.forEach(each -> requireNonNegative("crashes", each.most));
+        crashes.forEach(faultLimit -> requireNonNegative("crashes", faultLimit.most));
         requireNonNegative("drops", drops);
         requireNonNegative("duplicates", duplicates);
         requireNonNegative("partitions", partitions);
-        clocks.ifPresent(each -> requireNonNegative("last", each.last));
-        clocks.ifPresent(each -> requireNonNegative("skew", each.skew));
+        clocks.ifPresent(faultLimit -> requireNonNegative("last", faultLimit.last));
+        clocks.ifPresent(faultLimit -> requireNonNegative("skew", faultLimit.skew));
     }
 
     /// Creates a fault model whose partitions are all complete.
@@ -104,10 +105,10 @@ public record Faults(
         this(crashes, drops, duplicates, partitions, clocks, Set.of(Partition.COMPLETE));
     }
 
-    private static void requireNonNegative(String name, int value) {
+    private static void requireNonNegative(String settingName, int value) {
         if (value < 0) {
             throw new IllegalArgumentException(
-                    "the fault setting %s is %d; use 0 or more".formatted(name, value));
+                    "the fault setting %s is %d; use 0 or more".formatted(settingName, value));
         }
     }
 
@@ -116,19 +117,24 @@ public record Faults(
         this(List.of(), 0, 0, 0, Optional.empty());
     }
 
-    /// Allows `most` crashes in total among the hosts of a role. A crash applies `survives` to
-    /// the host's state. Until it restarts, the host takes no steps and its packets stay in
-    /// flight.
-    public <H> Faults crashes(Class<H> state, int most, UnaryOperator<H> survives) {
-        return withCrashes(new Crashes<>(state, most, survives));
+    /// Allows `maxCrashes` crashes in total among the hosts of a role. A crash applies
+    /// `stateAfterCrash` to the host's state. Until it restarts, the host takes no steps and its
+    /// packets stay in flight.
+    public <H> Faults crashes(
+            Class<H> stateClass, int maxCrashes, UnaryOperator<H> stateAfterCrash) {
+        return withCrashes(new Crashes<>(stateClass, maxCrashes, stateAfterCrash));
     }
 
     /// Like [#crashes(Class, int, UnaryOperator)], but a crash leaves any one of several states,
     /// for example with or without a write that was not yet synced. The list must not be empty.
-    public <H> Faults crashesOneOf(Class<H> state, int most, Function<H, List<H>> outcomes) {
+    public <H> Faults crashesOneOf(
+            Class<H> stateClass, int maxCrashes, Function<H, List<H>> statesAfterCrash) {
         return withCrashes(
                 new Crashes<>(
-                        state, most, it -> outcomes.apply(it).getFirst(), Optional.of(outcomes)));
+                        stateClass,
+                        maxCrashes,
+                        it -> statesAfterCrash.apply(it).getFirst(),
+                        Optional.of(statesAfterCrash)));
     }
 
     private Faults withCrashes(Crashes<?> newCrashes) {
@@ -137,87 +143,92 @@ public record Faults(
         return new Faults(allCrashes, drops, duplicates, partitions, clocks, kinds);
     }
 
-    /// Allows `most` lost packets. Has no effect on lossy or duplicating networks.
-    public Faults drops(int most) {
-        RepeatedSettings.replaces(most < drops, "drops");
-        return new Faults(crashes, most, duplicates, partitions, clocks, kinds);
+    /// Allows `maxDrops` lost packets. Has no effect on lossy or duplicating networks.
+    public Faults drops(int maxDrops) {
+        RepeatedSettings.reportIfReplaced(maxDrops < drops, "drops");
+        return new Faults(crashes, maxDrops, duplicates, partitions, clocks, kinds);
     }
 
-    /// Allows `most` duplicated packets. Has no effect on the duplicating network.
-    public Faults duplicates(int most) {
-        RepeatedSettings.replaces(most < duplicates, "duplicates");
-        return new Faults(crashes, drops, most, partitions, clocks, kinds);
+    /// Allows `maxDuplicates` duplicated packets. Has no effect on the duplicating network.
+    public Faults duplicates(int maxDuplicates) {
+        RepeatedSettings.reportIfReplaced(maxDuplicates < duplicates, "duplicates");
+        return new Faults(crashes, drops, maxDuplicates, partitions, clocks, kinds);
     }
 
-    /// Allows `most` partitions into any two groups. Until a partition heals, packets between
-    /// the groups are delayed or, on a non-duplicating network, may be lost.
-    public Faults partitions(int most) {
-        return partitions(most, Partition.COMPLETE);
+    /// Allows `maxPartitions` partitions into any two groups. Until a partition heals, packets
+    /// between the groups are delayed or, on a non-duplicating network, may be lost.
+    public Faults partitions(int maxPartitions) {
+        return partitions(maxPartitions, Partition.COMPLETE);
     }
 
-    /// Allows `most` partitions of the given kinds. A second call with other kinds adds them,
-    /// and all kinds share the larger budget.
-    public Faults partitions(int most, Partition first, Partition... more) {
-        return partitions(most, EnumSet.of(first, more));
+    /// Allows `maxPartitions` partitions of the given kinds. A second call with other kinds adds
+    /// them, and all kinds share the larger budget.
+    public Faults partitions(int maxPartitions, Partition firstKind, Partition... moreKinds) {
+        return partitions(maxPartitions, EnumSet.of(firstKind, moreKinds));
     }
 
-    private Faults partitions(int most, Set<Partition> newKinds) {
-        requireNonNegative("partitions", most);
+    private Faults partitions(int maxPartitions, Set<Partition> newKinds) {
+        requireNonNegative("partitions", maxPartitions);
         if (partitions == 0 || newKinds.containsAll(kinds)) {
-            RepeatedSettings.replaces(most < partitions, "partitions");
-            return new Faults(crashes, drops, duplicates, most, clocks, newKinds);
+            RepeatedSettings.reportIfReplaced(maxPartitions < partitions, "partitions");
+            return new Faults(crashes, drops, duplicates, maxPartitions, clocks, newKinds);
         }
-        int budget = Math.max(most, partitions);
-        var allKinds = most == 0 ? kinds : Sets.union(kinds, newKinds);
-        RepeatedSettings.report(
+        int partitionBudget = Math.max(maxPartitions, partitions);
+        var allKinds = maxPartitions == 0 ? kinds : Sets.union(kinds, newKinds);
+        RepeatedSettings.reportIfRepeated(
                 true,
                 "partitions",
                 "is combined with the first: %s share a budget of %s. List all kinds in one call"
-                        .formatted(allKinds, budget));
-        return new Faults(crashes, drops, duplicates, budget, clocks, allKinds);
+                        .formatted(allKinds, partitionBudget));
+        return new Faults(crashes, drops, duplicates, partitionBudget, clocks, allKinds);
     }
 
-    /// Returns the faults of `later`, and those of this for which `later` has no budget.
-    Faults and(Faults later) {
-        var allCrashes = new ArrayList<Crashes<?>>(later.crashes);
-        for (var earlier : crashes) {
-            if (earlier.most > 0 && !later.crashes.contains(earlier)) {
+    /// Returns the faults of `laterFaults`, and those of this for which `laterFaults` has no
+    /// budget.
+    Faults mergeWith(Faults laterFaults) {
+        var allCrashes = new ArrayList<Crashes<?>>(laterFaults.crashes);
+        for (var earlierCrashes : crashes) {
+            if (earlierCrashes.most > 0 && !laterFaults.crashes.contains(earlierCrashes)) {
                 boolean isReplaced =
-                        later.crashes.stream()
-                                .anyMatch(it -> it.state == earlier.state && it.most > 0);
-                RepeatedSettings.replaces(isReplaced, "crashes");
+                        laterFaults.crashes.stream()
+                                .anyMatch(it -> it.state == earlierCrashes.state && it.most > 0);
+                RepeatedSettings.reportIfReplaced(isReplaced, "crashes");
                 if (!isReplaced) {
-                    allCrashes.removeIf(it -> it.state == earlier.state && it.most == 0);
-                    allCrashes.add(earlier);
+                    allCrashes.removeIf(it -> it.state == earlierCrashes.state && it.most == 0);
+                    allCrashes.add(earlierCrashes);
                 }
             }
         }
         var combinedFaults =
-                new Faults(allCrashes, drops, duplicates, partitions, later.clocks, kinds);
-        combinedFaults = later.drops > 0 ? combinedFaults.drops(later.drops) : combinedFaults;
+                new Faults(allCrashes, drops, duplicates, partitions, laterFaults.clocks, kinds);
         combinedFaults =
-                later.duplicates > 0 ? combinedFaults.duplicates(later.duplicates) : combinedFaults;
-        if (later.partitions > 0 || partitions == 0) {
-            combinedFaults = combinedFaults.partitions(later.partitions, later.kinds);
+                laterFaults.drops > 0 ? combinedFaults.drops(laterFaults.drops) : combinedFaults;
+        combinedFaults =
+                laterFaults.duplicates > 0
+                        ? combinedFaults.duplicates(laterFaults.duplicates)
+                        : combinedFaults;
+        if (laterFaults.partitions > 0 || partitions == 0) {
+            combinedFaults = combinedFaults.partitions(laterFaults.partitions, laterFaults.kinds);
         }
-        RepeatedSettings.report(
-                happen() && !combinedFaults.equals(later),
+        RepeatedSettings.reportIfRepeated(
+                happen() && !combinedFaults.equals(laterFaults),
                 "faults",
                 "is combined with the first. Declare all faults in one call, or call"
                         + " .withoutFaults() first to replace them");
-        return later.clocks.isEmpty() && clocks.isPresent()
-                ? combinedFaults.clocks(clocks.get())
+        return laterFaults.clocks.isEmpty() && clocks.isPresent()
+                ? combinedFaults.withClocks(clocks.get())
                 : combinedFaults;
     }
 
-    Faults clocks(Clocks newClocks) {
-        RepeatedSettings.replaces(clocks.isPresent() && !clocks.get().equals(newClocks), "clocks");
+    Faults withClocks(Clocks newClocks) {
+        RepeatedSettings.reportIfReplaced(
+                clocks.isPresent() && !clocks.get().equals(newClocks), "clocks");
         return new Faults(crashes, drops, duplicates, partitions, Optional.of(newClocks), kinds);
     }
 
     /// Returns true if any fault or clock tick can occur.
     public boolean happen() {
-        return crashes.stream().anyMatch(each -> each.most > 0)
+        return crashes.stream().anyMatch(faultLimit -> faultLimit.most > 0)
                 || drops + duplicates + partitions > 0
                 || clocks.isPresent();
     }

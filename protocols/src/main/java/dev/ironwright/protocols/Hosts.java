@@ -31,9 +31,9 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
     ///
     /// @throws IllegalArgumentException if the host is not in this role
     public H state(HostId host) {
-        for (var at : all) {
-            if (at.id().equals(host)) {
-                return at.state();
+        for (var hostWithState : all) {
+            if (hostWithState.id().equals(host)) {
+                return hostWithState.state();
             }
         }
         throw new IllegalArgumentException(

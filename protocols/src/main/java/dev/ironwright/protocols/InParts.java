@@ -14,13 +14,13 @@ public interface InParts {
     List<Part> parts();
 
     /// Creates a conjunct.
-    default Part part(String name, boolean holds) {
-        return part(name, () -> holds);
+    default Part part(String name, boolean condition) {
+        return part(name, () -> condition);
     }
 
     /// Creates a conjunct that is evaluated only if all earlier ones hold.
-    default Part part(String name, BooleanSupplier holds) {
-        return new Part(name, Optional.empty(), holds);
+    default Part part(String name, BooleanSupplier condition) {
+        return new Part(name, Optional.empty(), condition);
     }
 
     /// Creates an implication. The conclusion is evaluated only if the premise is true.

@@ -44,9 +44,11 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
     }
 
     /// Returns the distinct senders of matching messages, for example to count a quorum.
-    public Set<HostId> sources(Predicate<? super M> like) {
+    public Set<HostId> sources(Predicate<? super M> messageFilter) {
         var sources = new TreeSet<HostId>();
-        packets.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));
+        packets.stream()
+                .filter(packet -> messageFilter.test(packet.message()))
+                .forEach(packet -> sources.add(packet.source()));
         return StableSet.copyOf(sources);
     }
 }

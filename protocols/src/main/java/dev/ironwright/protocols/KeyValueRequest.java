@@ -9,37 +9,37 @@ import java.util.Optional;
 public record KeyValueRequest(String key, boolean writes, Optional<String> value) {
 
     /// Represents the byte 0xFF, which occurs in no UTF-8 text.
-    private static final char MARKER = 0xDCFF;
+    private static final char BINARY_REQUEST_MARKER = 0xDCFF;
 
     /// Parses a request, or returns empty if it belongs to the service's text API.
     ///
     /// The marker is followed by `Gkey`, `Dkey` or `Skey=value`. In the last form, `%` and `=`
     /// in the key are percent-encoded.
     public static Optional<KeyValueRequest> parse(String request) {
-        if (request.length() < 2 || request.charAt(0) != MARKER) {
+        if (request.length() < 2 || request.charAt(0) != BINARY_REQUEST_MARKER) {
             return Optional.empty();
         }
-        char operation = request.charAt(1);
-        if (operation == 'G' || operation == 'D') {
+        char operationCode = request.charAt(1);
+        if (operationCode == 'G' || operationCode == 'D') {
             var key = request.substring(2);
-            return Optional.of(new KeyValueRequest(key, operation == 'D', Optional.empty()));
+            return Optional.of(new KeyValueRequest(key, operationCode == 'D', Optional.empty()));
         }
-        int equals = request.indexOf('=');
-        if (operation != 'S' || equals < 0) {
+        int equalsIndex = request.indexOf('=');
+        if (operationCode != 'S' || equalsIndex < 0) {
             return Optional.empty();
         }
-        var key = request.substring(2, equals).replace("%3D", "=").replace("%25", "%");
-        var value = request.substring(equals + 1);
+        var key = request.substring(2, equalsIndex).replace("%3D", "=").replace("%25", "%");
+        var value = request.substring(equalsIndex + 1);
         return Optional.of(new KeyValueRequest(key, true, Optional.of(value)));
     }
 
     /// Returns `-` if the key was absent, and otherwise `+`, followed by the value for a GET.
     ///
-    /// @param before the key's value before this request
-    public String reply(Optional<String> before) {
-        if (before.isEmpty()) {
+    /// @param previousValue the key's value before this request
+    public String reply(Optional<String> previousValue) {
+        if (previousValue.isEmpty()) {
             return "-";
         }
-        return writes ? "+" : "+" + before.get();
+        return writes ? "+" : "+" + previousValue.get();
     }
 }

@@ -40,10 +40,10 @@ public record Link(String name, boolean in, Helper helper) {
             return new Link(name, in, new Helper.Deliver(packet));
         }
 
-        /// Completes the link with a time limit: the host's clock ticks at most `ticks` times
+        /// Completes the link with a time limit: the host's clock ticks at most `maxTicks` times
         /// between entering and leaving the link.
-        public Link within(int ticks, HostId clock) {
-            return new Link(name, in, new Helper.Pass(ticks, clock));
+        public Link within(int maxTicks, HostId clockHost) {
+            return new Link(name, in, new Helper.Pass(maxTicks, clockHost));
         }
     }
 }

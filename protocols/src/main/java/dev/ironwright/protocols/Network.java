@@ -17,22 +17,22 @@ public enum Network {
     /// First in, first out for each pair of hosts; any packet may be dropped.
     ORDERED_LOSSY(true, true);
 
-    private final boolean consumes;
-    private final boolean loses;
+    private final boolean removesOnDelivery;
+    private final boolean mayLosePackets;
 
-    Network(boolean consumes, boolean loses) {
-        this.consumes = consumes;
-        this.loses = loses;
+    Network(boolean removesOnDelivery, boolean mayLosePackets) {
+        this.removesOnDelivery = removesOnDelivery;
+        this.mayLosePackets = mayLosePackets;
     }
 
     /// Returns true if delivery removes the packet from the network.
     public boolean consumes() {
-        return consumes;
+        return removesOnDelivery;
     }
 
     /// True when packets may be dropped by a step of the network.
     public boolean loses() {
-        return loses;
+        return mayLosePackets;
     }
 
     /// True when packets of one pair of hosts arrive in the order sent.

@@ -7,19 +7,19 @@ public final class NotOneHostException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean none;
+    private final boolean roleHasNoHosts;
 
-    NotOneHostException(Class<?> role, List<HostId> hosts) {
+    NotOneHostException(Class<?> stateClass, List<HostId> hosts) {
         super(
                 ("at.host(%1$s.class) requires exactly one host, but the role %1$s has"
                                 + " the hosts %2$s")
-                        .formatted(role.getSimpleName(), hosts));
-        this.none = hosts.isEmpty();
+                        .formatted(stateClass.getSimpleName(), hosts));
+        this.roleHasNoHosts = hosts.isEmpty();
     }
 
     /// Returns the likely cause and its remedy.
     public String usualCause() {
-        return none
+        return roleHasNoHosts
                 ? "The bounds give this role no hosts. Add one, or check"
                         + " `at.hosts(…).isEmpty()` first."
                 : "Choose one host with `at.hosts(…).getFirst()`, broadcast to"

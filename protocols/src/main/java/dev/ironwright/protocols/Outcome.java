@@ -29,14 +29,14 @@ public sealed interface Outcome<S> {
         }
 
         /// Also sends this message.
-        public Move<S> send(HostId to, Message message) {
-            return broadcast(List.of(to), message);
+        public Move<S> send(HostId destination, Message message) {
+            return broadcast(List.of(destination), message);
         }
 
         /// Also sends this message to each of these hosts.
-        public Move<S> broadcast(Iterable<HostId> to, Message message) {
+        public Move<S> broadcast(Iterable<HostId> destinations, Message message) {
             var allSends = new ArrayList<>(sent);
-            to.forEach(host -> allSends.add(new Send(host, message)));
+            destinations.forEach(host -> allSends.add(new Send(host, message)));
             return new Move<>(next, allSends, shared);
         }
 
@@ -51,8 +51,8 @@ public sealed interface Outcome<S> {
         }
 
         /// Also sets the shared variables, or the state of the other host in a [PairAction].
-        public Move<S> write(Object newShared) {
-            return new Move<>(next, sent, Optional.of(newShared));
+        public Move<S> write(Object newSharedState) {
+            return new Move<>(next, sent, Optional.of(newSharedState));
         }
     }
 
@@ -67,9 +67,9 @@ public sealed interface Outcome<S> {
     /// An outgoing message and its destination.
     record Send(HostId to, Message message) {}
 
-    /// Returns a transition to `next` that sends no messages.
-    static <S> Move<S> to(S next) {
-        return new Move<>(next, List.of(), Optional.empty());
+    /// Returns a transition to `nextState` that sends no messages.
+    static <S> Move<S> to(S nextState) {
+        return new Move<>(nextState, List.of(), Optional.empty());
     }
 
     /// Returns a nondeterministic choice among transitions.

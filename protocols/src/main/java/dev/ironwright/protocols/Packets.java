@@ -43,9 +43,11 @@ public record Packets<M extends Message>(List<Packet<M>> all) implements Iterabl
     }
 
     /// Returns the distinct senders of matching messages, for example to count a quorum.
-    public Set<HostId> sources(Predicate<? super M> like) {
+    public Set<HostId> sources(Predicate<? super M> messageFilter) {
         var sources = new TreeSet<HostId>();
-        all.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));
+        all.stream()
+                .filter(packet -> messageFilter.test(packet.message()))
+                .forEach(packet -> sources.add(packet.source()));
         return StableSet.copyOf(sources);
     }
 

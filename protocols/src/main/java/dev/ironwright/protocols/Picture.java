@@ -39,22 +39,22 @@ public interface Picture {
     }
 
     /// Arranges shapes horizontally. A coloured row has a frame.
-    default Shape row(Shape... parts) {
-        return row(List.of(parts));
+    default Shape row(Shape... children) {
+        return row(List.of(children));
     }
 
     /// Arranges a list of shapes horizontally, such as the entries of a log.
-    default Shape row(List<Shape> parts) {
-        return Shape.of(Shape.Form.ROW, "", parts);
+    default Shape row(List<Shape> children) {
+        return Shape.of(Shape.Form.ROW, "", children);
     }
 
     /// Arranges shapes vertically. A coloured column has a frame.
-    default Shape column(Shape... parts) {
-        return column(List.of(parts));
+    default Shape column(Shape... children) {
+        return column(List.of(children));
     }
 
     /// Arranges a list of shapes vertically.
-    default Shape column(List<Shape> parts) {
-        return Shape.of(Shape.Form.COLUMN, "", parts);
+    default Shape column(List<Shape> children) {
+        return Shape.of(Shape.Form.COLUMN, "", children);
     }
 }

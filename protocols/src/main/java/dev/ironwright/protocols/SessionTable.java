@@ -20,43 +20,50 @@ public record SessionTable<V>(Map<HostId, V> sessions, ToLongFunction<V> number,
     public static final long FIRST_EVICTABLE = 1L << 56;
 
     /// Returns the reply to a request that must not be executed because it may have been evicted.
-    public Optional<String> rejection(HostId client, long request) {
-        if (request < FIRST_EVICTABLE
+    public Optional<String> rejection(HostId client, long requestNumber) {
+        if (requestNumber < FIRST_EVICTABLE
                 || sessions.size() < capacity
                 || sessions.containsKey(client)
-                || numbers().anyMatch(other -> other < request)) {
+                || evictableRequestNumbers()
+                        .anyMatch(sessionNumber -> sessionNumber < requestNumber)) {
             return Optional.empty();
         }
-        var sorted = numbers().sorted().toArray();
-        if (sorted.length < capacity) {
+        var sortedRequestNumbers = evictableRequestNumbers().sorted().toArray();
+        if (sortedRequestNumbers.length < capacity) {
             return Optional.empty();
         }
         // The client continues above a recent number, even if its clock is behind.
-        return Optional.of("!expired " + request + " " + sorted[sorted.length - 1 - capacity / 2]);
+        return Optional.of(
+                "!expired "
+                        + requestNumber
+                        + " "
+                        + sortedRequestNumbers[sortedRequestNumbers.length - 1 - capacity / 2]);
     }
 
     /// Returns the clients to remove after a new one was added. Evictions are batched, so the
     /// table holds fewer than three times its capacity in evictable sessions.
     public List<HostId> evictions() {
-        if (sessions.size() % capacity != 0 || numbers().count() < 2L * capacity) {
+        if (sessions.size() % capacity != 0 || evictableRequestNumbers().count() < 2L * capacity) {
             return List.of();
         }
-        var oldestFirst =
+        var clientsOldestFirst =
                 sessions.entrySet().stream()
-                        .filter(entry -> numberOf(entry) >= FIRST_EVICTABLE)
+                        .filter(sessionEntry -> requestNumberOf(sessionEntry) >= FIRST_EVICTABLE)
                         .sorted(
-                                Comparator.comparingLong(this::numberOf)
+                                Comparator.comparingLong(this::requestNumberOf)
                                         .thenComparing(Map.Entry.comparingByKey()))
                         .map(Map.Entry::getKey)
                         .toList();
-        return oldestFirst.subList(0, oldestFirst.size() - capacity);
+        return clientsOldestFirst.subList(0, clientsOldestFirst.size() - capacity);
     }
 
-    private long numberOf(Map.Entry<HostId, V> entry) {
-        return number.applyAsLong(entry.getValue());
+    private long requestNumberOf(Map.Entry<HostId, V> sessionEntry) {
+        return number.applyAsLong(sessionEntry.getValue());
     }
 
-    private LongStream numbers() {
-        return sessions.values().stream().mapToLong(number).filter(each -> each >= FIRST_EVICTABLE);
+    private LongStream evictableRequestNumbers() {
+        return sessions.values().stream()
+                .mapToLong(number)
+                .filter(requestNumber -> requestNumber >= FIRST_EVICTABLE);
     }
 }

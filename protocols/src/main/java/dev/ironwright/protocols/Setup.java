@@ -60,8 +60,8 @@ public record Setup(
             return nameOf(state);
         }
 
-        static String nameOf(Class<?> state) {
-            var simpleName = state.getSimpleName();
+        static String nameOf(Class<?> stateClass) {
+            var simpleName = stateClass.getSimpleName();
             return Character.toLowerCase(simpleName.charAt(0)) + simpleName.substring(1);
         }
     }
@@ -77,8 +77,9 @@ public record Setup(
             Optional<StackTraceElement> written) {
 
         /// Creates a condition without a source location.
-        public Agreement(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
-            this(one, other, holds, Optional.empty());
+        public Agreement(
+                Class<A> firstStateClass, Class<B> secondStateClass, BiPredicate<A, B> condition) {
+            this(firstStateClass, secondStateClass, condition, Optional.empty());
         }
     }
 
@@ -136,39 +137,42 @@ public record Setup(
                 List.of());
     }
 
-    /// Adds a role with `count` hosts. `start` returns each host's initial state, or several
-    /// with [Outcome#oneOf].
-    public <H> Setup hosts(Class<H> state, int count, Function<Local, Outcome<H>> start) {
+    /// Adds a role with `hostCount` hosts. `initialOutcome` returns each host's initial state,
+    /// or several with [Outcome#oneOf].
+    public <H> Setup hosts(
+            Class<H> stateClass, int hostCount, Function<Local, Outcome<H>> initialOutcome) {
         var allRoles = new ArrayList<>(roles);
-        allRoles.add(new Role<>(state, count, start));
+        allRoles.add(new Role<>(stateClass, hostCount, initialOutcome));
         return new Setup(allRoles, network, shared, ghost, agreements, assumptions);
     }
 
     /// Sets the network model.
-    public Setup over(Network kind) {
-        RepeatedSettings.replaces(network != kind && network != new Setup().network, "over");
-        return new Setup(roles, kind, shared, ghost, agreements, assumptions);
+    public Setup over(Network networkModel) {
+        RepeatedSettings.reportIfReplaced(
+                network != networkModel && network != new Setup().network, "over");
+        return new Setup(roles, networkModel, shared, ghost, agreements, assumptions);
     }
 
     /// Limits the packets in flight from one host to another: a step that exceeds it is blocked.
-    public Setup capacity(int packets) {
-        RepeatedSettings.replaces(Capacity.of(this).isPresent(), "capacity");
-        return withAssumptions(List.of(new Capacity(packets)));
+    public Setup capacity(int maxPackets) {
+        RepeatedSettings.reportIfReplaced(Capacity.of(this).isPresent(), "capacity");
+        return withAssumptions(List.of(new Capacity(maxPackets)));
     }
 
     /// Declares shared variables and their possible initial values.
-    public Setup shared(Object first, Object... others) {
-        RepeatedSettings.replaces(!shared.isEmpty(), "shared");
-        var variables = new ArrayList<>();
-        variables.add(first);
-        variables.addAll(List.of(others));
-        return new Setup(roles, network, variables, ghost, agreements, assumptions);
+    public Setup shared(Object firstInitialValue, Object... otherInitialValues) {
+        RepeatedSettings.reportIfReplaced(!shared.isEmpty(), "shared");
+        var initialValues = new ArrayList<>();
+        initialValues.add(firstInitialValue);
+        initialValues.addAll(List.of(otherInitialValues));
+        return new Setup(roles, network, initialValues, ghost, agreements, assumptions);
     }
 
     /// Declares ghost variables and their initial value.
-    public Setup ghost(Ghost<?> start) {
-        RepeatedSettings.replaces(ghost.isPresent(), "ghost");
-        return new Setup(roles, network, shared, Optional.of(start), agreements, assumptions);
+    public Setup ghost(Ghost<?> initialGhost) {
+        RepeatedSettings.reportIfReplaced(ghost.isPresent(), "ghost");
+        return new Setup(
+                roles, network, shared, Optional.of(initialGhost), agreements, assumptions);
     }
 
     /// Removes the ghost variables, for a check in which no claim reads them.
@@ -176,25 +180,27 @@ public record Setup(
         return new Setup(roles, network, shared, Optional.empty(), agreements, assumptions);
     }
 
-    /// Restricts the initial states to those in which `holds` is true for every pair of
+    /// Restricts the initial states to those in which `condition` is true for every pair of
     /// distinct hosts from the two roles.
     ///
     /// If the roles are the same, each pair is tested in both orders. Either class may also be
     /// that of the shared variables.
-    public <A, B> Setup where(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
+    public <A, B> Setup where(
+            Class<A> firstStateClass, Class<B> secondStateClass, BiPredicate<A, B> condition) {
         var allAgreements = new ArrayList<>(agreements);
-        allAgreements.add(new Agreement<>(one, other, holds, caller()));
+        allAgreements.add(
+                new Agreement<>(firstStateClass, secondStateClass, condition, callerLocation()));
         return new Setup(roles, network, shared, ghost, allAgreements, assumptions);
     }
 
-    /// Restricts the initial states to those in which `holds` is true for every pair of hosts
+    /// Restricts the initial states to those in which `condition` is true for every pair of hosts
     /// in the role. Each pair is tested once, lower index first.
-    public <H> Setup where(Class<H> role, BiPredicate<At<H>, At<H>> holds) {
-        return withAssumptions(List.of(new PairAgreement<>(role, holds, caller())));
+    public <H> Setup where(Class<H> role, BiPredicate<At<H>, At<H>> condition) {
+        return withAssumptions(List.of(new PairAgreement<>(role, condition, callerLocation())));
     }
 
     /// Returns the stack frame of the model code that called the current `Setup` method.
-    private static Optional<StackTraceElement> caller() {
+    private static Optional<StackTraceElement> callerLocation() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.skip(2).findFirst())
                 .map(StackWalker.StackFrame::toStackTraceElement);
@@ -204,15 +210,15 @@ public record Setup(
     /// Symmetry reduction can then merge states that differ only by such a permutation, and it
     /// validates the declaration during the search.
     public Setup symmetric(Class<?> role) {
-        return symmetric(new Symmetry.OfHosts(role));
+        return withSymmetry(new Symmetry.OfHosts(role));
     }
 
     /// Declares records or enum constants interchangeable, for symmetry reduction.
     public Setup symmetric(List<?> values) {
-        return symmetric(new Symmetry.OfValues(values));
+        return withSymmetry(new Symmetry.OfValues(values));
     }
 
-    private Setup symmetric(Symmetry symmetry) {
+    private Setup withSymmetry(Symmetry symmetry) {
         return withAssumptions(List.of(symmetry));
     }
 
@@ -254,16 +260,17 @@ public record Setup(
     }
 
     /// Assumes weak fairness, on each host, for the steps whose action and state satisfy
-    /// `when`.
-    public <S, A extends Action<S>> Setup weaklyFairWhen(Class<A> action, BiPredicate<A, S> when) {
-        return withAssumptions(List.of(Fairness.OneOf.when(action, when, false)));
+    /// `condition`.
+    public <S, A extends Action<S>> Setup weaklyFairWhen(
+            Class<A> action, BiPredicate<A, S> condition) {
+        return withAssumptions(List.of(Fairness.OneOf.conditional(action, condition, false)));
     }
 
     /// Assumes strong fairness, on each host, for the steps whose action and state satisfy
-    /// `when`.
+    /// `condition`.
     public <S, A extends Action<S>> Setup stronglyFairWhen(
-            Class<A> action, BiPredicate<A, S> when) {
-        return withAssumptions(List.of(Fairness.OneOf.when(action, when, true)));
+            Class<A> action, BiPredicate<A, S> condition) {
+        return withAssumptions(List.of(Fairness.OneOf.conditional(action, condition, true)));
     }
 
     /// Assumes that a packet that can be received infinitely often is eventually received.
@@ -289,9 +296,11 @@ public record Setup(
     /// Declares these constraints or step constraints to be [assumptions][AssumedBound].
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
-    public final Setup assume(String reason, Class<? extends Claim>... bounds) {
+    public final Setup assume(String reason, Class<? extends Claim>... constraints) {
         return withAssumptions(
-                Stream.of(bounds).map(it -> new AssumedBound(Optional.of(it), reason)).toList());
+                Stream.of(constraints)
+                        .map(it -> new AssumedBound(Optional.of(it), reason))
+                        .toList());
     }
 
     /// Declares the end of time at the clocks' last tick to be an [assumption][AssumedBound].
@@ -311,44 +320,48 @@ public record Setup(
 
     /// Adds these faults to those of earlier calls. A positive budget replaces an earlier one.
     public Setup faults(Faults faults) {
-        return withFaults(faults().and(faults));
+        return withFaults(faults().mergeWith(faults));
     }
 
     /// Removes the faults of earlier calls, for a model that adapts another. Clocks remain.
     public Setup withoutFaults() {
-        return withFaults(faults().clocks().map(new Faults()::clocks).orElseGet(Faults::new));
+        return withFaults(faults().clocks().map(new Faults()::withClocks).orElseGet(Faults::new));
     }
 
     private Setup withFaults(Faults faults) {
         var otherAssumptions =
-                assumptions.stream().filter(each -> !(each instanceof Faults)).toList();
+                assumptions.stream().filter(assumption -> !(assumption instanceof Faults)).toList();
         return new Setup(roles, network, shared, ghost, agreements, otherAssumptions)
                 .withAssumptions(List.of(faults));
     }
 
-    /// Gives each host a clock that runs from 0 to `last`, with unlimited skew.
-    public Setup clocks(int last) {
-        return clocks(last, last);
+    /// Gives each host a clock that runs from 0 to `lastTick`, with unlimited skew.
+    public Setup clocks(int lastTick) {
+        return clocks(lastTick, lastTick);
     }
 
-    /// Gives each host a clock that runs from 0 to `last`. Any two differ by at most `skew`.
-    public Setup clocks(int last, int skew) {
-        return withFaults(faults().clocks(new Faults.Clocks(last, skew)));
+    /// Gives each host a clock that runs from 0 to `lastTick`. Any two differ by at most `maxSkew`.
+    public Setup clocks(int lastTick, int maxSkew) {
+        return withFaults(faults().withClocks(new Faults.Clocks(lastTick, maxSkew)));
     }
 
     /// Declares a role of external clients that use one request and one reply type; see
     /// [Clients].
     public Setup clients(
-            Class<?> role, Class<? extends Message> request, Class<? extends Message> reply) {
-        RepeatedSettings.report(clients().isPresent(), "clients", "is ignored. Use .programs(…)");
-        return withAssumptions(List.of(new Clients(role, request, reply)));
+            Class<?> role,
+            Class<? extends Message> requestType,
+            Class<? extends Message> replyType) {
+        RepeatedSettings.reportIfRepeated(
+                clients().isPresent(), "clients", "is ignored. Use .programs(…)");
+        return withAssumptions(List.of(new Clients(role, requestType, replyType)));
     }
 
     /// Declares roles of external clients with custom logic, for protocols that need more than
     /// [#clients(Class, Class, Class)].
-    public Setup programs(Class<? extends Conversation<?>> conversation, Class<?>... roles) {
-        RepeatedSettings.report(programs().isPresent(), "programs", "is ignored. Merge the calls");
-        return withAssumptions(List.of(new Programs(conversation, Set.of(roles))));
+    public Setup programs(Class<? extends Conversation<?>> conversationClass, Class<?>... roles) {
+        RepeatedSettings.reportIfRepeated(
+                programs().isPresent(), "programs", "is ignored. Merge the calls");
+        return withAssumptions(List.of(new Programs(conversationClass, Set.of(roles))));
     }
 
     /// Declares that the protocol recovers from lost packets and recognizes repeated client
@@ -380,9 +393,9 @@ public record Setup(
     }
 
     /// Makes generated clients reject requests with more characters than this `int` parameter.
-    public Setup requestLimit(String parameter) {
-        RepeatedSettings.report(requestLimit().isPresent(), "requestLimit", "is ignored");
-        return withAssumptions(List.of(new Deployment.RequestLimit(parameter)));
+    public Setup requestLimit(String parameterName) {
+        RepeatedSettings.reportIfRepeated(requestLimit().isPresent(), "requestLimit", "is ignored");
+        return withAssumptions(List.of(new Deployment.RequestLimit(parameterName)));
     }
 
     /// Returns the name of the parameter that limits the length of requests.
@@ -424,22 +437,25 @@ public record Setup(
         return new Setup(roles, network, shared, ghost, agreements, allAssumptions);
     }
 
-    <T> List<T> assumptionsOfType(Class<T> kind) {
-        return assumptions.stream().filter(kind::isInstance).map(kind::cast).toList();
+    <T> List<T> assumptionsOfType(Class<T> assumptionType) {
+        return assumptions.stream()
+                .filter(assumptionType::isInstance)
+                .map(assumptionType::cast)
+                .toList();
     }
 
     /// Returns true if an initial state satisfies all `where` conditions.
     ///
-    /// @param starts the state of each host, followed by the shared variables, if any
-    public boolean allows(List<?> starts) {
-        return new StartConditions(this).allow(starts);
+    /// @param initialStates the state of each host, followed by the shared variables, if any
+    public boolean allows(List<?> initialStates) {
+        return new InitialStateConditions(this).allowsInitialState(initialStates);
     }
 
     /// Returns the source location of the `where` condition that excludes all the given initial
     /// states, or of the first condition if no single one does.
     ///
-    /// @param starts initial states that [#allows] rejects
-    public Optional<StackTraceElement> excluding(List<? extends List<?>> starts) {
-        return new StartConditions(this).excluding(starts);
+    /// @param initialStates initial states that [#allows] rejects
+    public Optional<StackTraceElement> excluding(List<? extends List<?>> initialStates) {
+        return new InitialStateConditions(this).findExcludingLocation(initialStates);
     }
 }

@@ -42,14 +42,14 @@ public record Shape(
     }
 
     /// Creates a shape without a colour or position. [Picture] has a shorthand for each form.
-    public static Shape of(Form form, Object label, List<Shape> parts) {
+    public static Shape of(Form form, Object label, List<Shape> children) {
         return new Shape(
-                form, String.valueOf(label), parts, Optional.empty(), false, Optional.empty());
+                form, String.valueOf(label), children, Optional.empty(), false, Optional.empty());
     }
 
     /// Returns a copy with the colour that [Colour#of] assigns to the value.
-    public Shape colour(Object value) {
-        return new Shape(form, label, parts, Optional.of(Colour.of(value)), filled, place);
+    public Shape colour(Object colourKey) {
+        return new Shape(form, label, parts, Optional.of(Colour.of(colourKey)), filled, place);
     }
 
     /// Returns a highlighted copy.
@@ -64,15 +64,15 @@ public record Shape(
 
     /// Returns a copy at a 0-based grid position, which may be fractional.
     public Shape at(double column, double row) {
-        return withPlace(new Place.Cell(column, row));
+        return withPosition(new Place.Cell(column, row));
     }
 
     /// Returns a copy positioned on a circle with the other hosts of its role.
     public Shape onRing() {
-        return withPlace(new Place.Ring());
+        return withPosition(new Place.Ring());
     }
 
-    private Shape withPlace(Place newPlace) {
-        return new Shape(form, label, parts, colour, filled, Optional.of(newPlace));
+    private Shape withPosition(Place newPosition) {
+        return new Shape(form, label, parts, colour, filled, Optional.of(newPosition));
     }
 }

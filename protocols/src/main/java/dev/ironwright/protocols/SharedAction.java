@@ -6,5 +6,5 @@ package dev.ironwright.protocols;
 public non-sealed interface SharedAction<S> extends Action<S> {
 
     /// Returns the outcome for the current value of the shared variables.
-    Outcome<S> step(S shared);
+    Outcome<S> step(S sharedVariables);
 }

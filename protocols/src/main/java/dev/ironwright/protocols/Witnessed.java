@@ -13,7 +13,7 @@ public non-sealed interface Witnessed<W> extends Claim {
     Optional<W> witness(Iterable<W> candidates);
 
     /// Validates the witness that [#witness] selected. A rejected witness is a violation.
-    default boolean accepts(W chosen) {
+    default boolean accepts(W chosenWitness) {
         return true;
     }
 }

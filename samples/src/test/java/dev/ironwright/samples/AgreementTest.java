@@ -14,7 +14,7 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.State;
 import dev.ironwright.explorer.reference.Steps;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
@@ -78,9 +78,9 @@ class AgreementTest {
 
     private static void assertSameSuccessorsOnRandomWalk(Instance instance, long seed) {
         var random = new SplittableRandom(seed);
-        var stepper = new Stepper(instance);
+        var stepper = new SuccessorGenerator(instance);
         var steps = new Steps(instance);
-        var state = stepper.initial().getFirst();
+        var state = stepper.initialStates().getFirst();
         for (int i = 0; i < 30; i++) {
             var successors = stepper.successors(state);
             assertEquals(

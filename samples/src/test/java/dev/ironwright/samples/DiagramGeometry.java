@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
 import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.Band;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.ArrowLine;
 import dev.ironwright.invariants.report.diagram.SequenceLayout.Label;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.Tip;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.Wire;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.LineTip;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.RowLayout;
 
 import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;
@@ -25,12 +25,13 @@ record DiagramGeometry(SequenceLayout layout) {
     private static final double CLEARANCE = 4.5;
 
     void assertReadable() {
-        var labels = layout.bands().stream().flatMap(Band::labels).toList();
-        var wires = layout.bands().stream().flatMap(band -> band.wires().stream()).toList();
+        var labels = layout.rowLayouts().stream().flatMap(RowLayout::labels).toList();
+        var wires =
+                layout.rowLayouts().stream().flatMap(band -> band.arrowLines().stream()).toList();
         assertLabelsDisjoint(labels);
         for (var wire : wires) {
             assertAttached(wire);
-            layout.bands().forEach(band -> assertNoOverlap(wire, band));
+            layout.rowLayouts().forEach(band -> assertNoOverlap(wire, band));
             wires.forEach(other -> assertDistinct(wire, other));
         }
         assertLabelled(wires);
@@ -49,7 +50,7 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    private void assertNoOverlap(Wire wire, Band band) {
+    private void assertNoOverlap(ArrowLine wire, RowLayout band) {
         for (var caption : band.captions()) {
             assertFalse(
                     touches(wire, caption.label().bounds(), 2),
@@ -59,8 +60,9 @@ record DiagramGeometry(SequenceLayout layout) {
             int row = title.row().index();
             boolean own =
                     title.row().equals(band.row())
-                            && (row == wire.arrow().sentAt() && wire.start() == Tip.NONE
-                                    || row == wire.arrow().endsAt() && wire.end() == Tip.HEAD);
+                            && (row == wire.arrow().sendRow() && wire.startTip() == LineTip.NONE
+                                    || row == wire.arrow().endRow()
+                                            && wire.endTip() == LineTip.HEAD);
             assertFalse(
                     touches(wire, title.label().bounds(), own ? -0.5 : CLEARANCE),
                     () -> wire + " touches " + title);
@@ -70,17 +72,17 @@ record DiagramGeometry(SequenceLayout layout) {
     /// Asserts that a message arrow starts at the box of its sending step and ends at the box
     /// of its receiving step. An end that has a special symbol, such as for a lost packet, is
     /// not checked.
-    private void assertAttached(Wire wire) {
+    private void assertAttached(ArrowLine wire) {
         var arrow = wire.arrow();
-        if (wire.start() == Tip.NONE) {
-            var box = layout.bands().get(arrow.sentAt()).box();
+        if (wire.startTip() == LineTip.NONE) {
+            var box = layout.rowLayouts().get(arrow.sendRow()).titleBounds();
             assertOnEdge(wire.points().getFirst(), box, box.getMaxY());
         }
-        if (wire.end() == Tip.HEAD && arrow.sentAt() < arrow.endsAt()) {
-            var box = layout.bands().get(arrow.endsAt()).box();
+        if (wire.endTip() == LineTip.HEAD && arrow.sendRow() < arrow.endRow()) {
+            var box = layout.rowLayouts().get(arrow.endRow()).titleBounds();
             assertOnEdge(wire.points().getLast(), box, box.getMinY());
         }
-        assertEquals(arrow.fate() == Fate.PENDING, wire.end() == Tip.RING);
+        assertEquals(arrow.outcome() == PacketOutcome.PENDING, wire.endTip() == LineTip.RING);
     }
 
     private static void assertOnEdge(Point2D point, Rectangle2D box, double edge) {
@@ -90,9 +92,9 @@ record DiagramGeometry(SequenceLayout layout) {
 
     /// Asserts that two message arrows do not overlap, unless they start or end at the same
     /// step.
-    private static void assertDistinct(Wire one, Wire other) {
-        if (one.arrow().sentAt() == other.arrow().sentAt()
-                || one.arrow().endsAt() == other.arrow().endsAt() && one.end() == Tip.HEAD) {
+    private static void assertDistinct(ArrowLine one, ArrowLine other) {
+        if (one.arrow().sendRow() == other.arrow().sendRow()
+                || one.arrow().endRow() == other.arrow().endRow() && one.endTip() == LineTip.HEAD) {
             return;
         }
         for (var a : segments(one)) {
@@ -106,9 +108,10 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    private void assertLabelled(List<Wire> wires) {
-        var captions = layout.bands().stream().flatMap(band -> band.captions().stream()).toList();
-        for (var arrow : layout.content().sequence().arrows()) {
+    private void assertLabelled(List<ArrowLine> wires) {
+        var captions =
+                layout.rowLayouts().stream().flatMap(band -> band.captions().stream()).toList();
+        for (var arrow : layout.visibleSequence().sequence().arrows()) {
             assertTrue(
                     wires.stream().anyMatch(wire -> wire.arrow().equals(arrow)), arrow::toString);
             var label =
@@ -118,27 +121,28 @@ record DiagramGeometry(SequenceLayout layout) {
                             .orElseThrow()
                             .label();
             assertTrue(label.text().startsWith(arrow.label()));
-            assertTrue(arrow.fate() != Fate.PENDING || label.text().endsWith("in flight"));
+            assertTrue(
+                    arrow.outcome() != PacketOutcome.PENDING || label.text().endsWith("in flight"));
         }
     }
 
     /// Asserts that wrapping has lost nothing but spaces.
     void assertComplete() {
-        for (var label : layout.bands().stream().flatMap(Band::labels).toList()) {
+        for (var label : layout.rowLayouts().stream().flatMap(RowLayout::labels).toList()) {
             var labelText =
-                    label.runs().stream()
-                            .map(SequenceLayout.Run::text)
+                    label.textRuns().stream()
+                            .map(SequenceLayout.TextRun::text)
                             .collect(Collectors.joining());
             assertEquals(label.text().replace(" ", ""), labelText.replace(" ", ""));
         }
     }
 
-    private static boolean touches(Wire wire, Rectangle2D box, double distance) {
+    private static boolean touches(ArrowLine wire, Rectangle2D box, double distance) {
         var area = expand(box, distance);
         return segments(wire).stream().anyMatch(area::intersectsLine);
     }
 
-    private static List<Line2D> segments(Wire wire) {
+    private static List<Line2D> segments(ArrowLine wire) {
         var points = wire.points();
         return IntStream.range(1, points.size())
                 .<Line2D>mapToObj(i -> new Line2D.Double(points.get(i - 1), points.get(i)))

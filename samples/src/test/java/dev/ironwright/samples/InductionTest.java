@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.Induction;
-import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionRequest;
+import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.samples.lock.Lock;
@@ -78,17 +78,17 @@ class InductionTest {
 
     /// Lists the proof obligations that do not hold, each as `claim after action`.
     private static String failedObligations(InductionReport report) {
-        return report.matrix().stream()
-                .filter(each -> !(each.answer() instanceof InductionAnswer.Holds))
-                .map(each -> each.invariant() + " after " + each.action())
+        return report.consecutionResults().stream()
+                .filter(each -> !(each.outcome() instanceof ObligationOutcome.Holds))
+                .map(each -> each.invariantName() + " after " + each.actionName())
                 .collect(Collectors.joining("; "));
     }
 
     private static void assertUnreachable(InductionReport report) {
-        report.answers()
-                .filter(InductionAnswer.Broken.class::isInstance)
-                .map(each -> ((InductionAnswer.Broken) each).counterexample().reach())
-                .forEach(reach -> assertInstanceOf(Reach.Unreachable.class, reach));
+        report.outcomes()
+                .filter(ObligationOutcome.Broken.class::isInstance)
+                .map(each -> ((ObligationOutcome.Broken) each).counterexample().reachability())
+                .forEach(reach -> assertInstanceOf(ReachabilityResult.Unreachable.class, reach));
     }
 
     @Test
@@ -121,7 +121,7 @@ class InductionTest {
                         SMALL_RING,
                         without(LOCK, "LockedWasTransferred"),
                         "LockedWasTransferred");
-        assertEquals(List.of("LockedWasTransferred"), List.copyOf(report.broken()));
+        assertEquals(List.of("LockedWasTransferred"), List.copyOf(report.brokenClaimNames()));
     }
 
     @Test
@@ -154,7 +154,7 @@ class InductionTest {
                         Map.of("acceptors", "2"),
                         PAXOS,
                         EXTRA_LEMMAS.toArray(String[]::new));
-        assertEquals(Set.of("AcceptedWasAsked", "PrepareIsOwn"), report.broken());
+        assertEquals(Set.of("AcceptedWasAsked", "PrepareIsOwn"), report.brokenClaimNames());
     }
 
     /// The columns are the dropped lemma, the obligations that then fail, and whether
@@ -183,7 +183,7 @@ class InductionTest {
         var report =
                 checkInduction(PaxosProof.class, Map.of(), without(PAXOS, dropped), "Agreement");
         assertEquals(expected, failedObligations(report));
-        assertEquals(agreement, report.implications().getFirst().answer().label());
+        assertEquals(agreement, report.implications().getFirst().outcome().label());
         assertUnreachable(report);
     }
 

@@ -8,11 +8,11 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.ChainReport;
-import dev.ironwright.invariants.liveness.LinkReport;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.liveness.ProofChainReport;
+import dev.ironwright.invariants.liveness.ProofLinkReport;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.jspecify.annotations.Nullable;
@@ -99,13 +99,13 @@ class LivenessTest {
                     iron-rsl:needs-everybody,            DISABLED
                     leader-lease:lends-for-longer,       LATE
                     """)
-    void failedStageOfProofChainReportsWhyItFailed(String model, LinkReport.Kind kind) {
+    void failedStageOfProofChainReportsWhyItFailed(String model, ProofLinkReport.FlawKind kind) {
         var flaws =
-                check(model, "").claims().stream()
-                        .flatMap(claim -> claim.chains().stream())
-                        .flatMap(chain -> chain.links().stream())
+                check(model, "").claimResults().stream()
+                        .flatMap(claim -> claim.chainReports().stream())
+                        .flatMap(chain -> chain.linkReports().stream())
                         .flatMap(link -> link.flaws().stream())
-                        .map(LinkReport.Flaw::kind)
+                        .map(ProofLinkReport.Flaw::kind)
                         .toList();
         assertTrue(flaws.contains(kind), flaws::toString);
     }
@@ -122,40 +122,46 @@ class LivenessTest {
                     """)
     void seededBugBreaksExpectedStagesOfProofChain(String model, boolean taken, boolean acked) {
         var links =
-                check(model, "keys=1").claims().stream()
-                        .flatMap(claim -> claim.chains().stream())
-                        .map(ChainReport::links)
-                        .filter(all -> all.getFirst().states() > 0)
+                check(model, "keys=1").claimResults().stream()
+                        .flatMap(claim -> claim.chainReports().stream())
+                        .map(ProofChainReport::linkReports)
+                        .filter(all -> all.getFirst().stateCount() > 0)
                         .findFirst()
                         .orElseThrow();
-        assertEquals(List.of(taken, acked), links.stream().map(LinkReport::sound).toList());
+        assertEquals(List.of(taken, acked), links.stream().map(ProofLinkReport::isValid).toList());
     }
 
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
     void failedLivenessProofIsNotReportedAsAViolation(String model) {
-        var claim = check(model, "").claims().getFirst();
-        assertTrue(claim.answer() instanceof LivenessVerdict.Broken);
+        var claim = check(model, "").claimResults().getFirst();
+        assertTrue(claim.verdict() instanceof LivenessVerdict.BrokenProofChain);
     }
 
     @Tag("integration")
     @Test
     void timedStageOfProofChainReportsItsTimingAssumption() {
         var timings =
-                check("leader-lease:in-time", "").claims().getFirst().chains().stream()
-                        .map(ChainReport::links)
-                        .filter(links -> links.getFirst().states() > 0)
+                check("leader-lease:in-time", "").claimResults().getFirst().chainReports().stream()
+                        .map(ProofChainReport::linkReports)
+                        .filter(links -> links.getFirst().stateCount() > 0)
                         .findFirst()
                         .orElseThrow()
                         .stream()
-                        .map(link -> link.timing().orElseThrow())
+                        .map(link -> link.timeDependence().orElseThrow())
                         .toList();
         assertEquals(
                 List.of("it waits for clock ticks (at most 2 ticks)", "its step reads a clock"),
                 timings);
-        var untimed = check("lock", "fair=true").claims().getFirst().chains().get(1).links();
-        assertTrue(untimed.stream().allMatch(link -> link.timing().isEmpty()));
+        var untimed =
+                check("lock", "fair=true")
+                        .claimResults()
+                        .getFirst()
+                        .chainReports()
+                        .get(1)
+                        .linkReports();
+        assertTrue(untimed.stream().allMatch(link -> link.timeDependence().isEmpty()));
     }
 
     @Tag("long")
@@ -163,18 +169,21 @@ class LivenessTest {
     void ironRslViewChangeLivenessHoldsWithSoundProofChain() {
         var report = check("iron-rsl:next-leader", "");
         assertEquals("holds", report.report().verdict().label());
-        var chain = report.claims().getFirst().chains().getFirst();
-        assertTrue(chain.sound());
-        assertEquals(26, chain.links().stream().filter(link -> link.states() > 0).count());
+        var chain = report.claimResults().getFirst().chainReports().getFirst();
+        assertTrue(chain.areAllLinksValid());
+        assertEquals(
+                26, chain.linkReports().stream().filter(link -> link.stateCount() > 0).count());
     }
 
     @Test
     void validProofChainReportsFairnessUsedByEachStage() {
-        var chains = check("lock", "fair=true").claims().getFirst().chains();
-        assertTrue(chains.stream().allMatch(ChainReport::sound));
+        var chains = check("lock", "fair=true").claimResults().getFirst().chainReports();
+        assertTrue(chains.stream().allMatch(ProofChainReport::areAllLinksValid));
         assertEquals(
                 List.of("weak fairness of Grant", "fair delivery"),
-                chains.get(1).links().stream().flatMap(link -> link.fairness().stream()).toList());
+                chains.get(1).linkReports().stream()
+                        .flatMap(link -> link.coveringFairness().stream())
+                        .toList());
     }
 
     private static Lasso lasso(String model, String settings) {
@@ -193,6 +202,6 @@ class LivenessTest {
         var goals = loaded.variant().map(variant -> variant.goals()).orElse(List.of());
         var instance = loaded.model().aiming(goals).within(all, Optional.empty());
         var plan = Plan.DEFAULT.withWorkers(1).withDeadlock(false);
-        return Liveness.check(instance, plan, new Control(), Progress.Listener.SILENT);
+        return LivenessChecker.check(instance, plan, new Control(), Progress.Listener.SILENT);
     }
 }

@@ -12,7 +12,7 @@ import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.invariants.report.diagram.HistoryDiagram;
@@ -54,7 +54,7 @@ class PicturesTest {
                         .within(Map.of(bound[0], bound[1]), Optional.empty());
         var report = Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
         var states = report.goals().get(goal).states();
-        var diagrams = PictureDiagram.of(StatePictures.of(instance, states));
+        var diagrams = PictureDiagram.layOutAll(StatePictures.drawStates(instance, states));
         assertEquals(states.size(), diagrams.size());
         assertTrue(svg(diagrams.getLast()).contains(">" + last + "</text>"));
         diagrams.forEach(diagram -> assertFalse(svg(diagram).contains("threw")));
@@ -63,7 +63,11 @@ class PicturesTest {
     private static String svg(PictureDiagram diagram) {
         var drawing = new PictureDrawing(diagram, PictureColours.LIGHT);
         return new String(
-                FileFormats.DRAWING.of(Path.of("x.svg")).orElseThrow().bytes(drawing), UTF_8);
+                FileFormats.DRAWING_FORMATS
+                        .findForFile(Path.of("x.svg"))
+                        .orElseThrow()
+                        .exportSingleFile(drawing),
+                UTF_8);
     }
 
     @Test
@@ -75,9 +79,12 @@ class PicturesTest {
         var report = Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
         var last = report.verdict().counterexample().orElseThrow().last();
         var history = HistoryDiagram.of(last, instance).orElseThrow();
-        var stuck = history.operations().stream().filter(HistoryDiagram.Operation::stuck).toList();
+        var stuck =
+                history.operations().stream()
+                        .filter(HistoryDiagram.Operation::breaksLinearizability)
+                        .toList();
         assertEquals(1, stuck.size());
-        assertTrue(stuck.getFirst().text().startsWith("Read → "));
+        assertTrue(stuck.getFirst().label().startsWith("Read → "));
         var mermaid = export(history, "x.mmd");
         assertTrue(mermaid.contains("Read → - :crit, "), mermaid);
         var plantUml = export(history, "x.puml");
@@ -148,7 +155,7 @@ class PicturesTest {
                         token("", "", PICTURE),
                         token(", Pictures", "", picturesInterface));
         for (var instance : withPictures) {
-            assertTrue(StatePictures.isDrawn(instance));
+            assertTrue(StatePictures.hasPictures(instance));
             var saved = folder.resolve("saved" + withPictures.indexOf(instance));
             assertTrue(
                     states(withoutPicture, withCheckpoints(saved, Origin.ANEW).withMaxDepth(2))
@@ -157,7 +164,9 @@ class PicturesTest {
             assertEquals(6, states(instance, Plan.DEFAULT));
         }
         var other = token(", Other", "", "interface Other { int SIZE = 3; }");
-        assertNotEquals(Subject.of(withoutPicture, Plan.DEFAULT), Subject.of(other, Plan.DEFAULT));
+        assertNotEquals(
+                SearchIdentity.describeSearch(withoutPicture, Plan.DEFAULT),
+                SearchIdentity.describeSearch(other, Plan.DEFAULT));
     }
 
     private static Plan withCheckpoints(Path folder, Origin origin) {
@@ -173,6 +182,10 @@ class PicturesTest {
 
     private static String export(HistoryDiagram history, String name) {
         return new String(
-                FileFormats.HISTORY.of(Path.of(name)).orElseThrow().bytes(history), UTF_8);
+                FileFormats.HISTORY_FORMATS
+                        .findForFile(Path.of(name))
+                        .orElseThrow()
+                        .exportSingleFile(history),
+                UTF_8);
     }
 }

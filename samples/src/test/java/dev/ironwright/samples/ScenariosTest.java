@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.scenario.Line;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
@@ -42,23 +42,24 @@ class ScenariosTest {
     }
 
     private static ReplayResult replayed(Scenario scenario) {
-        var loaded = Loader.load(scenario.model());
+        var loaded = Loader.load(scenario.modelName());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
-        return new ScenarioReplayer(scenario.instance(loaded.model(), suggested)).follow(scenario);
+        return new ScenarioReplayer(scenario.instantiate(loaded.model(), suggested))
+                .replay(scenario);
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
     void aScenarioReplaysAndItsAssertionsAreTrue(Scenario scenario) {
-        assertEquals(List.of(), replayed(scenario).problems());
+        assertEquals(List.of(), replayed(scenario).failureMessages());
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
     void everyScenarioHasADescriptionANoteAndAnAssertion(Scenario scenario) {
-        assertFalse(scenario.story().isBlank());
-        assertTrue(scenario.lines().stream().anyMatch(Line.Note.class::isInstance));
-        assertTrue(scenario.lines().stream().anyMatch(Line.Check.class::isInstance));
+        assertFalse(scenario.description().isBlank());
+        assertTrue(scenario.lines().stream().anyMatch(ScenarioLine.NoteLine.class::isInstance));
+        assertTrue(scenario.lines().stream().anyMatch(ScenarioLine.CheckLine.class::isInstance));
     }
 
     /// Saving a scenario from the workbench must change only the edited lines.
@@ -66,23 +67,25 @@ class ScenariosTest {
     @MethodSource("scenarios")
     void parsingAndWritingScenarioReproducesItsFile(Scenario scenario) {
         var text =
-                files().filter(file -> file.name().equals(scenario.name()))
+                files().filter(file -> file.name().equals(scenario.fileName()))
                         .map(SourceFile::text)
                         .filter(each -> each.startsWith(scenario.title() + "\n"))
                         .findFirst();
-        assertEquals(text.orElseThrow(), scenario.text());
+        assertEquals(text.orElseThrow(), scenario.toText());
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
     void scenarioCreatedFromTraceReplaysToSameTrace(Scenario scenario) {
-        var loaded = Loader.load(scenario.model());
+        var loaded = Loader.load(scenario.modelName());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
-        var instance = scenario.instance(loaded.model(), suggested);
-        var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
-        var rebuilt = Scenario.of(scenario.title(), "", scenario.model(), instance, trace);
+        var instance = scenario.instantiate(loaded.model(), suggested);
+        var trace = new ScenarioReplayer(instance).replay(scenario).trace().orElseThrow();
+        var rebuilt =
+                Scenario.fromTrace(scenario.title(), "", scenario.modelName(), instance, trace);
         var replayed =
-                new ScenarioReplayer(rebuilt.instance(loaded.model(), suggested)).follow(rebuilt);
+                new ScenarioReplayer(rebuilt.instantiate(loaded.model(), suggested))
+                        .replay(rebuilt);
         assertEquals(trace, replayed.trace().orElseThrow());
     }
 
@@ -105,7 +108,7 @@ class ScenariosTest {
     void eachIronRslFeatureGoalHasScenario(String goal) {
         assertTrue(
                 scenarios()
-                        .filter(it -> it.model().equals("iron-rsl"))
+                        .filter(it -> it.modelName().equals("iron-rsl"))
                         .flatMap(it -> it.lines().stream())
                         .anyMatch(line -> line.toString().equals("check: reaches " + goal)));
     }
@@ -119,15 +122,15 @@ class ScenariosTest {
     void randomWalkOfEverySampleRoundTripsThroughScenarioText(String name) {
         var model = Loader.load(name).model();
         var instance = model.within(Map.of(), Optional.empty());
-        var trace = randomWalk(new Stepper(instance));
-        var written = Scenario.of("A walk", "", name, instance, trace);
-        var read = Scenario.parse(written.name(), written.text());
-        assertEquals(trace, new ScenarioReplayer(instance).follow(read).trace().orElseThrow());
+        var trace = randomWalk(new SuccessorGenerator(instance));
+        var written = Scenario.fromTrace("A walk", "", name, instance, trace);
+        var read = Scenario.parse(written.fileName(), written.toText());
+        assertEquals(trace, new ScenarioReplayer(instance).replay(read).trace().orElseThrow());
     }
 
-    private static Trace randomWalk(Stepper stepper) {
+    private static Trace randomWalk(SuccessorGenerator stepper) {
         var random = new SplittableRandom(Seeds.of(1));
-        var trace = new Trace(stepper.initial().getFirst(), List.of());
+        var trace = new Trace(stepper.initialStates().getFirst(), List.of());
         for (int i = 0; i < 15; i++) {
             var successors = stepper.successors(trace.last());
             if (successors.isEmpty()) {
@@ -142,10 +145,10 @@ class ScenariosTest {
     void protocolsWithViewChangesHaveAtLeastTwelveScenarios() {
         var viewChangeScenarios =
                 scenarios()
-                        .filter(it -> VIEW_CHANGES.contains(it.model().replaceFirst(":.*", "")))
+                        .filter(it -> VIEW_CHANGES.contains(it.modelName().replaceFirst(":.*", "")))
                         .toList();
         assertTrue(
                 viewChangeScenarios.size() >= 12,
-                () -> viewChangeScenarios.stream().map(Scenario::name).toList().toString());
+                () -> viewChangeScenarios.stream().map(Scenario::fileName).toList().toString());
     }
 }

@@ -17,7 +17,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
@@ -147,11 +147,11 @@ abstract class SeededBugsTest {
         var instance = loaded.model().within(variant.settings(), Optional.empty());
         var expected = variant.expect().orElseThrow();
         assertEquals(List.of(), loaded.warnings());
-        var defaultReport = Liveness.check(instance, plan, new Control(), SILENT);
+        var defaultReport = LivenessChecker.check(instance, plan, new Control(), SILENT);
         assertEquals(expected, formatVerdict(defaultReport.report()), modelName);
         // Liveness is checked only after safety holds, and the reduced searches skip it.
-        var safetyVerdict = defaultReport.claims().isEmpty() ? expected : "holds";
-        if (PartialOrderSupport.obstacle(instance).isEmpty()) {
+        var safetyVerdict = defaultReport.claimResults().isEmpty() ? expected : "holds";
+        if (PartialOrderSupport.whyUnsupported(instance).isEmpty()) {
             var reduced = Plan.DEFAULT.withPartialOrder(PartialOrder.ON);
             assertEquals(
                     safetyVerdict,

@@ -2,16 +2,16 @@ package dev.ironwright.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
-import dev.ironwright.invariants.report.diagram.Sequence.Lane;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.invariants.report.diagram.VisibleSequence;
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
@@ -58,13 +58,15 @@ class SequenceGeometryTest {
         // An unanswered question would hide the steps after it.
         var scenario =
                 parsed.withLines(
-                        parsed.lines().stream().filter(it -> !(it instanceof Line.Ask)).toList());
-        var model = ModelPlace.in(file.toAbsolutePath().resolveSibling(""), scenario.model());
-        var loaded = Loader.load(model.orElse(scenario.model()));
+                        parsed.lines().stream()
+                                .filter(it -> !(it instanceof ScenarioLine.QuestionLine))
+                                .toList());
+        var model = ModelPlace.in(file.toAbsolutePath().resolveSibling(""), scenario.modelName());
+        var loaded = Loader.load(model.orElse(scenario.modelName()));
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
-        var instance = scenario.instance(loaded.model(), suggested);
-        var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
-        assertReadable(Sequencer.of(trace, instance));
+        var instance = scenario.instantiate(loaded.model(), suggested);
+        var trace = new ScenarioReplayer(instance).replay(scenario).trace().orElseThrow();
+        assertReadable(SequenceDiagramBuilder.of(trace, instance));
     }
 
     @Test
@@ -74,34 +76,34 @@ class SequenceGeometryTest {
         }
     }
 
-    private static void assertReadable(Sequence sequence) {
+    private static void assertReadable(SequenceDiagram sequence) {
         var content = VisibleSequence.of(sequence);
         for (int width : List.of(300, 520, 1400)) {
-            new DiagramGeometry(SequenceLayout.fitting(content, width)).assertReadable();
+            new DiagramGeometry(SequenceLayout.fittedToWidth(content, width)).assertReadable();
         }
-        var exported = new DiagramGeometry(SequenceLayout.natural(content));
+        var exported = new DiagramGeometry(SequenceLayout.atNaturalWidth(content));
         exported.assertReadable();
         exported.assertComplete();
-        assertEquals(sequence.rows().size(), exported.layout().bands().size());
+        assertEquals(sequence.rows().size(), exported.layout().rowLayouts().size());
     }
 
     /// Returns a random sequence diagram that also has specification steps. Its packets may be
     /// lost, delayed, sent at an unknown time or addressed to their sender.
-    private static Sequence random(SplittableRandom random) {
+    private static SequenceDiagram random(SplittableRandom random) {
         int hosts = random.nextInt(1, 7);
         int length = 40;
-        var rows = new ArrayList<>(List.of(new Row(0, -1, "Initial state")));
-        var specificationRows = new ArrayList<Row>();
+        var rows = new ArrayList<>(List.of(new DiagramRow(0, -1, "Initial state")));
+        var specificationRows = new ArrayList<DiagramRow>();
         var arrows = new ArrayList<Arrow>();
         for (int row = 1; row < length; row++) {
             int lane = random.nextInt(8) == 0 ? -1 : random.nextInt(hosts);
-            rows.add(new Row(row, lane, text(random, "Step")));
+            rows.add(new DiagramRow(row, lane, text(random, "Step")));
             if (random.nextInt(6) == 0) {
-                specificationRows.add(new Row(row, hosts, text(random, "Abstract")));
+                specificationRows.add(new DiagramRow(row, hosts, text(random, "Abstract")));
             }
             for (int i = lane < 0 ? 1 : random.nextInt(3); i > 0; i--) {
                 int sentAt = Math.max(0, row - random.nextInt(random.nextBoolean() ? 4 : 30));
-                int sender = rows.get(sentAt).lane();
+                int sender = rows.get(sentAt).laneIndex();
                 arrows.add(
                         new Arrow(
                                 text(random, "Message"),
@@ -109,15 +111,22 @@ class SequenceGeometryTest {
                                 sentAt,
                                 lane < 0 ? random.nextInt(hosts) : lane,
                                 row,
-                                lane < 0 ? Fate.DROPPED : Fate.RECEIVED));
+                                lane < 0 ? PacketOutcome.DROPPED : PacketOutcome.RECEIVED));
             }
             if (lane >= 0 && random.nextInt(3) == 0) {
                 int to = random.nextInt(hosts);
-                arrows.add(new Arrow(text(random, "Message"), lane, row, to, length, Fate.PENDING));
+                arrows.add(
+                        new Arrow(
+                                text(random, "Message"),
+                                lane,
+                                row,
+                                to,
+                                length,
+                                PacketOutcome.PENDING));
             }
         }
         var lanes = IntStream.rangeClosed(0, hosts).mapToObj(i -> new Lane("host" + i, 0)).toList();
-        return new Sequence(lanes, rows, arrows, specificationRows, OptionalInt.empty());
+        return new SequenceDiagram(lanes, rows, arrows, specificationRows, OptionalInt.empty());
     }
 
     private static String text(SplittableRandom random, String name) {

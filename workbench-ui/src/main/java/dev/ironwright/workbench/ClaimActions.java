@@ -1,17 +1,17 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.induct.LemmaSource;
+import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.bounds.FormViewModel;
+import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
-import dev.ironwright.workbench.claims.ClaimsPageViewModel.Task;
+import dev.ironwright.workbench.claims.ClaimsPageViewModel.CheckTask;
 import dev.ironwright.workbench.claims.InferenceViewModel;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.source.SourceViewModel;
 
 import javafx.beans.binding.Bindings;
@@ -26,61 +26,65 @@ import java.util.function.Supplier;
 /// first.
 public final class ClaimActions {
 
-    private final ClaimsPageViewModel claims;
+    private final ClaimsPageViewModel claimsPage;
     private final SourceViewModel source;
-    private final FormViewModel form;
-    private final Instantiator instantiator;
+    private final SearchFormViewModel form;
+    private final ModelInstantiator instantiator;
     private final BooleanBinding canCheck;
-    private final BooleanBinding sourceEditable;
+    private final BooleanBinding isSourceEditable;
 
     /// Instantiates a model and runs an action on it, reporting any model error to the user.
     @FunctionalInterface
-    interface Instantiator {
-        void instantiate(Loaded model, Consumer<Subject> callback);
+    interface ModelInstantiator {
+        void instantiate(Loaded model, Consumer<ConfiguredModel> callback);
     }
 
-    /// @param bugHuntMode whether a manual bug hunt has disabled searches
-    /// @param whyNotReady supplies the reason that the model cannot be checked, or an empty string
+    /// @param isBugHuntMode whether a manual bug hunt has disabled searches
+    /// @param notReadyReason supplies the reason that the model cannot be checked, or an empty
+    ///     string
     ClaimActions(
-            ClaimsPageViewModel claims,
+            ClaimsPageViewModel claimsPage,
             SourceViewModel source,
-            FormViewModel form,
-            ObservableBooleanValue bugHuntMode,
-            Supplier<String> whyNotReady,
-            Instantiator instantiator) {
-        this.claims = claims;
+            SearchFormViewModel form,
+            ObservableBooleanValue isBugHuntMode,
+            Supplier<String> notReadyReason,
+            ModelInstantiator instantiator) {
+        this.claimsPage = claimsPage;
         this.source = source;
         this.form = form;
         this.instantiator = instantiator;
-        sourceEditable =
+        isSourceEditable =
                 Bindings.createBooleanBinding(
                         () -> source.saveLocationProperty().get().isPresent(),
                         source.saveLocationProperty());
         canCheck =
                 Bindings.createBooleanBinding(
                         () ->
-                                whyNotReady.get().isEmpty()
-                                        && !bugHuntMode.get()
-                                        && !claims.isBusy().get(),
-                        bugHuntMode,
-                        source.stateProperty(),
-                        source.dirtyProperty(),
+                                notReadyReason.get().isEmpty()
+                                        && !isBugHuntMode.get()
+                                        && !claimsPage.isBusy().get(),
+                        isBugHuntMode,
+                        source.compilationStateProperty(),
+                        source.hasUnsavedChangesProperty(),
                         source.conflictingFileProperty(),
-                        form.problem(),
-                        claims.isBusy());
+                        form.validationError(),
+                        claimsPage.isBusy());
     }
 
     public BooleanBinding canCheck() {
         return canCheck;
     }
 
-    public void checkSelected() {
-        claims.selectedProperty().get().ifPresent(name -> check(List.of(name)));
+    public void checkSelectedClaim() {
+        claimsPage
+                .selectedClaimProperty()
+                .get()
+                .ifPresent(claimName -> checkClaims(List.of(claimName)));
     }
 
     /// Checks every claim, using a single search if that decides them all.
-    public void checkAll() {
-        check(claims.rowsProperty().get().stream().map(ClaimRow::name).toList());
+    public void checkAllClaims() {
+        checkClaims(claimsPage.rowsProperty().get().stream().map(ClaimRow::name).toList());
     }
 
     /// Decides whether the chosen invariants are inductive.
@@ -91,44 +95,44 @@ public final class ClaimActions {
     /// Infers lemmas for the selected properties.
     public void inferLemmas() {
         withSavedModel(model -> {
-            claims.show(model);
+            claimsPage.showClaims(model);
             instantiator.instantiate(
                     model,
                     _ -> {
                         var modelNameOrPath = source.modelNameOrPathProperty().get();
-                        var inference = claims.inference();
-                        var command =
+                        var inference = claimsPage.inference();
+                        var commandLine =
                                 form.inductionCommand(
                                         "infer",
                                         modelNameOrPath,
                                         "--property",
                                         inference.selectedNames());
-                        inference.infer(
-                                new Subject(
+                        inference.inferLemmas(
+                                new ConfiguredModel(
                                         modelNameOrPath,
                                         model,
                                         form.instanceWithAllClaims(model),
                                         Plan.DEFAULT,
-                                        command));
+                                        commandLine));
                     });
         });
     }
 
     /// True if the model is the user's own, so that lemmas can be inserted.
-    public BooleanBinding sourceEditable() {
-        return sourceEditable;
+    public BooleanBinding isSourceEditable() {
+        return isSourceEditable;
     }
 
     /// Adds the inferred lemmas to the protocol's class, and saves the model.
     public void insertLemmas() {
-        if (!(claims.inference().stateProperty().get()
-                instanceof InferenceViewModel.State.Done(var subject, var result))) {
+        if (!(claimsPage.inference().stateProperty().get()
+                instanceof InferenceViewModel.State.Finished(var subject, var inferenceResult))) {
             return;
         }
-        var insertionPoint = LemmaSource.of(subject.model()).orElseThrow();
-        var originalSource = insertionPoint.span().file();
+        var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
+        var originalSource = insertionPoint.protocolSpan().file();
         var openFile =
-                source.filesProperty().get().stream()
+                source.openFilesProperty().get().stream()
                         .filter(file -> file.shortName().equals(originalSource.simpleName()))
                         .filter(file ->
                                 file.textProperty()
@@ -138,7 +142,8 @@ public final class ClaimActions {
                                         .equals(originalSource.lines()))
                         .findFirst();
         if (openFile.isEmpty()) {
-            claims.inference()
+            claimsPage
+                    .inference()
                     .showError(
                             "The source differs from the model that the lemmas are for. Save your"
                                 + " changes, open the model without a variant, and infer the lemmas"
@@ -147,17 +152,22 @@ public final class ClaimActions {
         }
         var editedSource =
                 new SourceFile(originalSource.name(), openFile.get().textProperty().get());
-        var span =
+        var insertionSpan =
                 new Span(
                         editedSource,
-                        insertionPoint.span().firstLine(),
-                        insertionPoint.span().lastLine());
-        openFile.get().textProperty().set(new LemmaSource(span).with(result.lemmas()).text());
-        source.save();
+                        insertionPoint.protocolSpan().firstLine(),
+                        insertionPoint.protocolSpan().lastLine());
+        openFile.get()
+                .textProperty()
+                .set(
+                        new LemmaInserter(insertionSpan)
+                                .sourceWithLemmas(inferenceResult.lemmas())
+                                .text());
+        source.saveAndCompile();
     }
 
-    private void check(List<String> names) {
-        withSavedModel(model -> check(model, names));
+    private void checkClaims(List<String> claimNames) {
+        withSavedModel(model -> checkClaims(model, claimNames));
     }
 
     private void withSavedModel(Consumer<Loaded> callback) {
@@ -166,61 +176,72 @@ public final class ClaimActions {
         }
     }
 
-    private void check(Loaded model, List<String> names) {
-        claims.show(model);
+    private void checkClaims(Loaded model, List<String> claimNames) {
+        claimsPage.showClaims(model);
         instantiator.instantiate(
                 model,
-                _ -> claims.check(combinedTask(model, names), individualTasks(model, names)));
+                _ ->
+                        claimsPage.checkClaims(
+                                combinedTask(model, claimNames),
+                                individualTasks(model, claimNames)));
     }
 
-    private Task combinedTask(Loaded model, List<String> names) {
-        return names.size() == 1
-                ? task(model, names)
-                : task(model, names, form.instanceWithAllClaims(model), List.of());
+    private CheckTask combinedTask(Loaded model, List<String> claimNames) {
+        return claimNames.size() == 1
+                ? createCheckTask(model, claimNames)
+                : createCheckTask(model, claimNames, form.instanceWithAllClaims(model), List.of());
     }
 
-    private List<Task> individualTasks(Loaded model, List<String> names) {
-        return names.size() == 1
+    private List<CheckTask> individualTasks(Loaded model, List<String> claimNames) {
+        return claimNames.size() == 1
                 ? List.of()
-                : names.stream().map(name -> task(model, List.of(name))).toList();
+                : claimNames.stream()
+                        .map(claimName -> createCheckTask(model, List.of(claimName)))
+                        .toList();
     }
 
-    private Task task(Loaded model, List<String> names) {
-        return task(model, names, form.instance(model, names.getFirst()), names);
+    private CheckTask createCheckTask(Loaded model, List<String> claimNames) {
+        return createCheckTask(
+                model, claimNames, form.instance(model, claimNames.getFirst()), claimNames);
     }
 
     /// Creates a task that checks the named claims, without deadlock detection.
     ///
     /// @param commandLineClaims the claims to name in the command line that is shown to the
     /// user; empty means all claims
-    private Task task(
-            Loaded model, List<String> names, Instance instance, List<String> commandLineClaims) {
+    private CheckTask createCheckTask(
+            Loaded model,
+            List<String> claimNames,
+            Instance instance,
+            List<String> commandLineClaims) {
         var modelNameOrPath = source.modelNameOrPathProperty().get();
-        var plan = form.options().plan().withDeadlock(false);
-        var command = form.command(modelNameOrPath, commandLineClaims);
-        return new Task(names, new Subject(modelNameOrPath, model, instance, plan, command));
+        var searchPlan = form.options().plan().withDeadlock(false);
+        var commandLine = form.checkCommand(modelNameOrPath, commandLineClaims);
+        return new CheckTask(
+                claimNames,
+                new ConfiguredModel(modelNameOrPath, model, instance, searchPlan, commandLine));
     }
 
     private void checkInduction(Loaded model) {
-        claims.show(model);
+        claimsPage.showClaims(model);
         instantiator.instantiate(
                 model,
                 _ -> {
                     var modelNameOrPath = source.modelNameOrPathProperty().get();
-                    var induction = claims.induction();
-                    var command =
+                    var induction = claimsPage.induction();
+                    var commandLine =
                             form.inductionCommand(
                                     "induct",
                                     modelNameOrPath,
                                     "--invariant",
                                     induction.commandLineInvariants());
-                    induction.check(
-                            new Subject(
+                    induction.checkInduction(
+                            new ConfiguredModel(
                                     modelNameOrPath,
                                     model,
                                     form.instanceWithAllClaims(model),
                                     Plan.DEFAULT,
-                                    command));
+                                    commandLine));
                 });
     }
 }

@@ -13,21 +13,22 @@ final class DefaultFolders {
 
     private DefaultFolders() {}
 
-    /// Returns a folder in `parent` that does not exist: `name`, or else `name-2`, and so on.
-    static Path unusedFolder(Path parent, String name) {
-        return firstAcceptable(parent, name, folder -> !Files.exists(folder));
+    /// Returns a folder in `parentFolder` that does not exist: `name`, or else `name-2`, and so on.
+    static Path unusedFolder(Path parentFolder, String name) {
+        return firstAcceptableFolder(parentFolder, name, folder -> !Files.exists(folder));
     }
 
-    /// Returns the folder in `parent` for a model's implementation, reusing an earlier one. The
-    /// suffix distinguishes it from the model's own project, which has the model's name.
-    static Path generatedCodeFolder(Path parent, String model) {
-        var name = model.replace(':', '-') + "-generated";
-        return firstAcceptable(parent, name, GeneratedProject::acceptsFolder);
+    /// Returns the folder in `parentFolder` for a model's implementation, reusing an earlier
+    /// one. The suffix distinguishes it from the model's own project, which has the model's
+    /// name.
+    static Path generatedCodeFolder(Path parentFolder, String modelName) {
+        var name = modelName.replace(':', '-') + "-generated";
+        return firstAcceptableFolder(parentFolder, name, GeneratedProject::acceptsFolder);
     }
 
     /// Returns the folder that contains the project if `folder` is among a project's sources,
     /// and otherwise `folder`. A project created among the sources would be compiled with them.
-    static Path outsideSources(Path folder) {
+    static Path folderOutsideSources(Path folder) {
         for (var ancestor = folder.toAbsolutePath();
                 ancestor != null;
                 ancestor = ancestor.getParent()) {
@@ -38,10 +39,11 @@ final class DefaultFolders {
         return folder;
     }
 
-    private static Path firstAcceptable(Path parent, String name, Predicate<Path> isAcceptable) {
-        var folder = parent.resolve(name);
-        for (int number = 2; !isAcceptable.test(folder); number++) {
-            folder = parent.resolve(name + "-" + number);
+    private static Path firstAcceptableFolder(
+            Path parentFolder, String name, Predicate<Path> isAcceptable) {
+        var folder = parentFolder.resolve(name);
+        for (int suffixNumber = 2; !isAcceptable.test(folder); suffixNumber++) {
+            folder = parentFolder.resolve(name + "-" + suffixNumber);
         }
         return folder;
     }

@@ -11,7 +11,7 @@ final class DroppedFiles {
     private DroppedFiles() {}
 
     /// Passes the path of the first dropped file to `openFile`.
-    static void open(Scene scene, Consumer<String> openFile) {
+    static void installDropHandler(Scene scene, Consumer<String> openFile) {
         scene.setOnDragOver(event -> {
             if (event.getDragboard().hasFiles()) {
                 event.acceptTransferModes(TransferMode.COPY);

@@ -17,58 +17,63 @@ final class MainMenu extends MenuBar {
 
     private final List<Command> menuCommands = new ArrayList<>();
 
-    MainMenu(Commands commands) {
+    MainMenu(WorkbenchCommands commands) {
         setUseSystemMenuBar(true);
         setMinWidth(USE_PREF_SIZE);
-        var fileCommands = commands.files();
-        var runCommands = commands.runs();
-        var model = commands.modelCommands();
-        var viewCommands = commands.views();
-        add(
+        var fileCommands = commands.fileCommands();
+        var runCommands = commands.runCommands();
+        var modelCommands = commands.modelCommands();
+        var viewCommands = commands.viewCommands();
+        addMenu(
                 "_File",
                 List.of(
                         List.of(
                                 fileCommands.newProtocol(),
-                                fileCommands.open(),
+                                fileCommands.openFile(),
                                 fileCommands.openFolder()),
                         List.of(fileCommands.save(), fileCommands.saveCopy()),
-                        List.of(fileCommands.saveTrace(), fileCommands.compareStored()),
-                        List.of(model.generate()),
-                        List.of(viewCommands.close())));
-        add("_Edit", List.of(viewCommands.editCommands(), viewCommands.findCommands()));
-        add(
+                        List.of(fileCommands.saveTrace(), fileCommands.compareWithStoredTrace()),
+                        List.of(modelCommands.generateCode()),
+                        List.of(viewCommands.closeWindow())));
+        addMenu("_Edit", List.of(viewCommands.editCommands(), viewCommands.findCommands()));
+        addMenu(
                 "_View",
                 List.of(
-                        commands.pages().all(),
-                        List.of(viewCommands.library(), viewCommands.theme()),
+                        commands.pageCommands().allCommands(),
+                        List.of(viewCommands.toggleLibrary(), viewCommands.toggleTheme()),
                         viewCommands.zoomCommands(),
-                        List.of(viewCommands.fullScreen(), viewCommands.present())));
-        add(
+                        List.of(
+                                viewCommands.toggleFullScreen(),
+                                viewCommands.togglePresentation())));
+        addMenu(
                 "_Run",
                 List.of(
-                        List.of(runCommands.start(), runCommands.pause(), runCommands.stop()),
-                        List.of(runCommands.checkOne(), runCommands.checkAll()),
                         List.of(
-                                runCommands.estimate(),
+                                runCommands.startSearch(),
+                                runCommands.pauseSearch(),
+                                runCommands.stopSearch()),
+                        List.of(runCommands.checkSelectedClaim(), runCommands.checkAllClaims()),
+                        List.of(
+                                runCommands.estimateSize(),
                                 runCommands.simulate(),
-                                model.mutate(),
-                                model.reduce()),
+                                modelCommands.runMutationTesting(),
+                                modelCommands.reduceTrace()),
                         List.of(
                                 runCommands.startCluster(),
                                 runCommands.followLogs(),
                                 runCommands.stopCluster())));
-        add(
+        addMenu(
                 "E_xplore",
                 List.of(
-                        commands.navigation().all(),
-                        commands.navigation().playback(),
-                        List.of(model.bugHunt())));
-        add("_Help", List.of(List.of(model.manual())));
+                        commands.navigationCommands().allCommands(),
+                        commands.navigationCommands().playbackCommands(),
+                        List.of(modelCommands.toggleBugHunt())));
+        addMenu("_Help", List.of(List.of(modelCommands.openManual())));
     }
 
     /// Registers all shortcuts, including the alternatives that the menus do not show.
-    void install(Scene scene) {
-        menuCommands.forEach(command -> command.install(scene));
+    void installShortcuts(Scene scene) {
+        menuCommands.forEach(command -> command.installShortcuts(scene));
         // JavaFX would let Alt activate a hidden menu bar, which then captures the arrow keys.
         scene.addEventFilter(
                 KeyEvent.KEY_RELEASED,
@@ -79,7 +84,7 @@ final class MainMenu extends MenuBar {
                 });
     }
 
-    private void add(String title, List<List<Command>> sections) {
+    private void addMenu(String title, List<List<Command>> sections) {
         var menu = new Menu(title);
         // A modal question disables this node, which does not affect the system menu bar.
         menu.disableProperty().bind(disabledProperty());
@@ -87,7 +92,7 @@ final class MainMenu extends MenuBar {
             if (!menu.getItems().isEmpty()) {
                 menu.getItems().add(new SeparatorMenuItem());
             }
-            section.forEach(command -> menu.getItems().add(command.menuItem()));
+            section.forEach(command -> menu.getItems().add(command.createMenuItem()));
             menuCommands.addAll(section);
         }
         getMenus().add(menu);

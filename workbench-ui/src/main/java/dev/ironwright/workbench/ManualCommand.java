@@ -2,7 +2,7 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.services.FileChoosers;
 
 import org.kordamp.ikonli.feather.Feather;
 
@@ -13,15 +13,15 @@ final class ManualCommand {
 
     private ManualCommand() {}
 
-    static Command of(WorkbenchViewModel window, Choosers choosers) {
+    static Command of(WorkbenchViewModel workbench, FileChoosers choosers) {
         return new Command(
                 "Manual",
                 Feather.HELP_CIRCLE,
                 List.of("F1"),
-                () -> choosers.showManual(sectionFor(window.pageProperty().get())));
+                () -> choosers.showManual(manualSectionFor(workbench.pageProperty().get())));
     }
 
-    static String sectionFor(Page page) {
+    static String manualSectionFor(Page page) {
         return switch (page) {
             case START -> "getting-started.html";
             case MODEL -> "language.html";

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.workbench.ClaimActions.Instantiator;
+import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.explore.ExplorationUpdate;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.explore.ExplorationReplayer;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -17,122 +17,129 @@ import java.util.function.Consumer;
 /// Starts interactive exploration of the open model, and detects edits that make it outdated.
 public final class ManualExploration {
 
-    private final WorkbenchViewModel window;
-    private final Instantiator instantiator;
-    private final ExplorationUpdate update;
-    private final BooleanBinding outdated;
+    private final WorkbenchViewModel workbench;
+    private final ModelInstantiator instantiator;
+    private final ExplorationReplayer explorationUpdate;
+    private final BooleanBinding isOutdated;
 
     /// The model that was open when the latest exploration began.
-    private String modelAtStart = "";
+    private String modelNameAtStart = "";
 
     /// The explorations started from the editor's model rather than from a scenario.
-    private final List<Subject> startedFromEditor = new ArrayList<>();
+    private final List<ConfiguredModel> editorSubjects = new ArrayList<>();
 
     ManualExploration(
-            WorkbenchViewModel window, ExplorationUpdate update, Instantiator instantiator) {
-        this.update = update;
-        this.window = window;
+            WorkbenchViewModel workbench,
+            ExplorationReplayer explorationUpdate,
+            ModelInstantiator instantiator) {
+        this.explorationUpdate = explorationUpdate;
+        this.workbench = workbench;
         this.instantiator = instantiator;
-        outdated =
+        isOutdated =
                 Bindings.createBooleanBinding(
                         this::computeOutdated,
-                        window.explore().positionVersionProperty(),
-                        window.source().stateProperty(),
-                        window.source().dirtyProperty(),
-                        window.form().command());
+                        workbench.explore().positionChangeCountProperty(),
+                        workbench.source().compilationStateProperty(),
+                        workbench.source().hasUnsavedChangesProperty(),
+                        workbench.form().commandLine());
     }
 
     /// Saves edits, then explores the open model from an initial state.
-    public void begin() {
-        withCurrentSubject(window.explore()::begin);
+    public void beginExploration() {
+        withCurrentSubject(workbench.explore()::beginExploration);
     }
 
     /// Starts an exploration unless the open model already has one.
     public void beginIfNeeded() {
         var needsNewExploration =
-                !window.explore().isOpen()
-                        || !modelAtStart.equals(window.source().modelNameOrPathProperty().get());
-        if (needsNewExploration && window.whyNotReady().isEmpty()) {
-            begin();
+                !workbench.explore().isOpen()
+                        || !modelNameAtStart.equals(
+                                workbench.source().modelNameOrPathProperty().get());
+        if (needsNewExploration && workbench.notReadyReason().isEmpty()) {
+            beginExploration();
         }
     }
 
     /// Replays the explored steps against the edited model.
-    public void replay() {
-        withCurrentSubject(update::replay);
+    public void replayOnEditedModel() {
+        withCurrentSubject(explorationUpdate::replayAgainst);
     }
 
-    private void withCurrentSubject(Consumer<Subject> callback) {
-        modelAtStart = window.source().modelNameOrPathProperty().get();
-        if (!window.whyNotReady().isEmpty()) {
-            window.notices().inform(window.whyNotReady());
+    private void withCurrentSubject(Consumer<ConfiguredModel> callback) {
+        modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
+        if (!workbench.notReadyReason().isEmpty()) {
+            workbench.notices().showInformation(workbench.notReadyReason());
             return;
         }
-        window.source()
+        workbench
+                .source()
                 .withCurrentModel(model ->
                         instantiator.instantiate(
                                 model,
                                 subject -> {
-                                    startedFromEditor.add(subject);
+                                    editorSubjects.add(subject);
                                     callback.accept(subject);
                                 }));
     }
 
     /// Starts exploring from the end of an execution.
     ///
-    /// @param fromEditor whether the execution belongs to the editor's model and the form's
+    /// @param isFromEditor whether the execution belongs to the editor's model and the form's
     /// bounds
-    void begin(Subject subject, Trace execution, boolean fromEditor) {
-        modelAtStart = window.source().modelNameOrPathProperty().get();
-        if (fromEditor) {
-            startedFromEditor.add(subject);
+    void beginExploration(ConfiguredModel subject, Trace execution, boolean isFromEditor) {
+        modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
+        if (isFromEditor) {
+            editorSubjects.add(subject);
         }
-        window.explore().begin(subject, execution);
-        window.pageProperty().set(Page.EXPLORE);
+        workbench.explore().beginExploration(subject, execution);
+        workbench.pageProperty().set(Page.EXPLORE);
     }
 
     /// Shows a scenario file on the Explore page, instead of the open model.
     void openScenario(Path file) {
-        modelAtStart = window.source().modelNameOrPathProperty().get();
-        window.explore().openScenario(file);
-        window.pageProperty().set(Page.EXPLORE);
+        modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
+        workbench.explore().openScenario(file);
+        workbench.pageProperty().set(Page.EXPLORE);
     }
 
     /// Shows the Explore page for a presentation, with the trace that the window was showing.
     void startPresentation() {
-        var trace = window.trace();
+        var trace = workbench.trace();
         trace.displayedTraceProperty()
                 .get()
-                .filter(_ -> window.pageProperty().get() != Page.EXPLORE)
+                .filter(_ -> workbench.pageProperty().get() != Page.EXPLORE)
                 .ifPresent(displayedTrace -> {
-                    modelAtStart = window.source().modelNameOrPathProperty().get();
-                    window.explore()
-                            .begin(
-                                    displayedTrace.subject(),
+                    modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
+                    workbench
+                            .explore()
+                            .beginExploration(
+                                    displayedTrace.configuredModel(),
                                     displayedTrace.trace(),
-                                    trace.selectedProperty().get());
+                                    trace.selectedStateIndexProperty().get());
                 });
-        window.pageProperty().set(Page.EXPLORE);
+        workbench.pageProperty().set(Page.EXPLORE);
     }
 
     /// Whether the source or form has changed since the exploration began.
     public BooleanBinding isOutdated() {
-        return outdated;
+        return isOutdated;
     }
 
     private boolean computeOutdated() {
-        var source = window.source();
-        var compiledModel = source.stateProperty().get().ready();
-        return window.explore()
-                .subject()
-                .filter(startedFromEditor::contains)
+        var source = workbench.source();
+        var compiledModel = source.compilationStateProperty().get().compiledModel();
+        return workbench
+                .explore()
+                .configuredModel()
+                .filter(editorSubjects::contains)
                 .filter(subject ->
                         subject.modelNameOrPath().equals(source.modelNameOrPathProperty().get()))
                 .filter(subject ->
-                        source.dirtyProperty().get()
-                                || !subject.command().equals(window.form().command().get())
+                        source.hasUnsavedChangesProperty().get()
+                                || !subject.commandLine()
+                                        .equals(workbench.form().commandLine().get())
                                 || compiledModel
-                                        .filter(it -> !it.equals(subject.model()))
+                                        .filter(it -> !it.equals(subject.loadedModel()))
                                         .isPresent())
                 .isPresent();
     }

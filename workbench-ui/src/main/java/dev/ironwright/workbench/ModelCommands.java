@@ -1,7 +1,7 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.services.FileChoosers;
 
 import javafx.beans.binding.Bindings;
 
@@ -11,35 +11,43 @@ import java.util.List;
 
 /// Commands for manual bug hunts, mutation testing, code generation, trace reduction and help.
 record ModelCommands(
-        Command bugHunt, Command mutate, Command generate, Command reduce, Command manual) {
+        Command toggleBugHunt,
+        Command runMutationTesting,
+        Command generateCode,
+        Command reduceTrace,
+        Command openManual) {
 
-    static ModelCommands of(WorkbenchViewModel window, Choosers choosers) {
-        var displayedTrace = window.trace().displayedTraceProperty();
+    static ModelCommands of(WorkbenchViewModel workbench, FileChoosers choosers) {
+        var displayedTrace = workbench.trace().displayedTraceProperty();
         return new ModelCommands(
                 new Command(
                         "Start or end a manual bug hunt",
                         Feather.CROSSHAIR,
                         List.of(),
-                        () -> window.setBugHunt(!window.explore().bugHuntProperty().get())),
+                        () ->
+                                workbench.setBugHunt(
+                                        !workbench.explore().bugHuntModeProperty().get())),
                 new Command(
                         "Run mutation testing",
                         Feather.SCISSORS,
                         List.of("Shift+F8"),
-                        window.analyses().mutation().isBusy().not(),
-                        window.runActions()::mutate),
+                        workbench.analyses().mutationTesting().isBusy().not(),
+                        workbench.runActions()::runMutationTesting),
                 new Command(
                         "Generate the implementation…",
                         Feather.PACKAGE,
                         List.of("Shift+F9"),
-                        window.analyses().generation().isBusy().not(),
-                        () -> choosers.outputFolder().ifPresent(window.runActions()::generate)),
+                        workbench.analyses().codeGeneration().isBusy().not(),
+                        () ->
+                                choosers.chooseOutputFolder()
+                                        .ifPresent(workbench.runActions()::generateCode)),
                 new Command(
                         "Reduce the trace to atomic steps",
                         Feather.MINIMIZE_2,
                         List.of(),
                         Bindings.createBooleanBinding(
                                 () -> displayedTrace.get().isPresent(), displayedTrace),
-                        window.runActions()::reduce),
-                ManualCommand.of(window, choosers));
+                        workbench.runActions()::reduceTrace),
+                ManualCommand.of(workbench, choosers));
     }
 }

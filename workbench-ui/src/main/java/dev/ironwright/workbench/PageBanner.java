@@ -25,156 +25,167 @@ final class PageBanner {
 
     private static final int MAX_NAMED_CLAIMS = 4;
 
-    private final ObservableValue<Page> page;
-    private final RunViewModel run;
+    private final ObservableValue<Page> currentPage;
+    private final RunViewModel searchRun;
     private final TraceViewModel trace;
-    private final ClaimsPageViewModel claims;
+    private final ClaimsPageViewModel claimsPage;
     private final ObservableValue<String> modelName;
 
     PageBanner(
-            ObservableValue<Page> page,
-            RunViewModel run,
+            ObservableValue<Page> currentPage,
+            RunViewModel searchRun,
             TraceViewModel trace,
-            ClaimsPageViewModel claims,
+            ClaimsPageViewModel claimsPage,
             ObservableValue<String> modelName) {
-        this.page = page;
-        this.run = run;
+        this.currentPage = currentPage;
+        this.searchRun = searchRun;
         this.trace = trace;
-        this.claims = claims;
+        this.claimsPage = claimsPage;
         this.modelName = modelName;
     }
 
     /// Returns the banner, or empty if the last search's banner applies.
-    ObjectBinding<Optional<Banner>> banner() {
+    ObjectBinding<Optional<Banner>> bannerBinding() {
         return Bindings.createObjectBinding(
                 this::computeBanner,
-                page,
-                run.stateProperty(),
+                currentPage,
+                searchRun.stateProperty(),
                 trace.displayedTraceProperty(),
-                claims.rowsProperty(),
-                claims.status(),
-                claims.warningProperty(),
+                claimsPage.rowsProperty(),
+                claimsPage.statusText(),
+                claimsPage.warningProperty(),
                 modelName);
     }
 
     private Optional<Banner> computeBanner() {
-        if (run.stateProperty().get().running()) {
+        if (searchRun.stateProperty().get().isRunning()) {
             return Optional.empty();
         }
-        return switch (page.getValue()) {
+        return switch (currentPage.getValue()) {
             case TRACE ->
                     trace.displayedTraceProperty()
                             .get()
                             .filter(this::isFromOtherRun)
-                            .map(PageBanner::of);
+                            .map(PageBanner::traceBanner);
             case CLAIMS ->
-                    Optional.of(claims.rowsProperty().get())
-                            .filter(rows -> !rows.isEmpty())
-                            .map(this::of);
+                    Optional.of(claimsPage.rowsProperty().get())
+                            .filter(claimRows -> !claimRows.isEmpty())
+                            .map(this::claimsBanner);
             case START, MODEL, SEARCH, EXPLORE, CLUSTER -> Optional.empty();
         };
     }
 
     /// Returns true if the trace was not produced by the most recent search.
     private boolean isFromOtherRun(DisplayedTrace displayedTrace) {
-        return run.stateProperty()
+        return searchRun
+                .stateProperty()
                 .get()
-                .subjectOfRun()
-                .filter(displayedTrace.subject()::equals)
+                .searchedModel()
+                .filter(displayedTrace.configuredModel()::equals)
                 .isEmpty();
     }
 
-    private static Banner of(DisplayedTrace displayedTrace) {
-        var headline = displayedTrace.subject().name() + " " + displayedTrace.title();
-        int steps = displayedTrace.trace().length() - 1;
-        return switch (displayedTrace.ending()) {
+    private static Banner traceBanner(DisplayedTrace displayedTrace) {
+        var headline = displayedTrace.configuredModel().name() + " " + displayedTrace.title();
+        int stepCount = displayedTrace.trace().length() - 1;
+        return switch (displayedTrace.outcome()) {
             case LIVENESS_VIOLATED ->
-                    new Banner(Severity.BAD, headline, "It " + displayedTrace.detail() + ".", "");
+                    new Banner(
+                            Severity.BAD,
+                            headline,
+                            "It " + displayedTrace.violationDetail() + ".",
+                            "");
             case REACHED ->
                     new Banner(
                             Severity.GOOD,
-                            headline + afterSteps(steps),
+                            headline + afterStepsSuffix(stepCount),
                             "",
-                            displayedTrace.detail());
+                            displayedTrace.violationDetail());
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, CLOSEST_TO_GOAL ->
                     new Banner(
                             Severity.BAD,
-                            headline + afterSteps(steps),
+                            headline + afterStepsSuffix(stepCount),
                             "",
-                            displayedTrace.detail());
+                            displayedTrace.violationDetail());
         };
     }
 
-    private static String afterSteps(int steps) {
-        return " after " + count(steps, "step");
+    private static String afterStepsSuffix(int stepCount) {
+        return " after " + pluralize(stepCount, "step");
     }
 
-    private Banner of(List<ClaimRow> rows) {
-        var status = claims.status().get();
-        if (!status.isEmpty()) {
-            return new Banner(Severity.WORKING, "Checking " + modelName.getValue(), status, "");
+    private Banner claimsBanner(List<ClaimRow> claimRows) {
+        var statusText = claimsPage.statusText().get();
+        if (!statusText.isEmpty()) {
+            return new Banner(Severity.WORKING, "Checking " + modelName.getValue(), statusText, "");
         }
-        if (rows.stream().allMatch(row -> row.finding().outcome() == ClaimVerdict.NOT_CHECKED)) {
+        if (claimRows.stream()
+                .allMatch(row -> row.finding().verdict() == ClaimVerdict.NOT_CHECKED)) {
             return new Banner(
                     Severity.NEUTRAL,
-                    "%s has %s".formatted(modelName.getValue(), count(rows.size(), "claim")),
+                    "%s has %s"
+                            .formatted(modelName.getValue(), pluralize(claimRows.size(), "claim")),
                     "Press Shift+F7 to check all claims, or F7 to check the selected one.",
                     "");
         }
-        var severity = claims.warningProperty().get().isEmpty() ? severity(rows) : Severity.NEUTRAL;
-        return new Banner(severity, headline(rows), countVerdicts(rows), "");
+        var severity =
+                claimsPage.warningProperty().get().isEmpty()
+                        ? overallSeverity(claimRows)
+                        : Severity.NEUTRAL;
+        return new Banner(severity, headline(claimRows), formatVerdictCounts(claimRows), "");
     }
 
-    private static Severity severity(List<ClaimRow> rows) {
-        if (rows.stream().anyMatch(row -> row.finding().outcome().isFailure())) {
+    private static Severity overallSeverity(List<ClaimRow> claimRows) {
+        if (claimRows.stream().anyMatch(row -> row.finding().verdict().isFailure())) {
             return Severity.BAD;
         }
-        return rows.stream()
-                        .map(row -> row.finding().outcome())
+        return claimRows.stream()
+                        .map(row -> row.finding().verdict())
                         .allMatch(outcome ->
                                 outcome.isSuccess() || outcome == ClaimVerdict.NOT_CHECKED)
                 ? Severity.GOOD
                 : Severity.CAUTION;
     }
 
-    private String headline(List<ClaimRow> rows) {
+    private String headline(List<ClaimRow> claimRows) {
         var failedClaims =
-                rows.stream().filter(row -> row.finding().outcome().isFailure()).toList();
+                claimRows.stream().filter(row -> row.finding().verdict().isFailure()).toList();
         if (!failedClaims.isEmpty()) {
-            var suffix =
+            var moreClaimsSuffix =
                     failedClaims.size() > MAX_NAMED_CLAIMS
                             ? " and %d more".formatted(failedClaims.size() - MAX_NAMED_CLAIMS)
                             : "";
-            var names = failedClaims.stream().limit(MAX_NAMED_CLAIMS).map(ClaimRow::name);
+            var failedClaimNames =
+                    failedClaims.stream().limit(MAX_NAMED_CLAIMS).map(ClaimRow::name);
             return "%s: %s: %s%s"
                     .formatted(
                             modelName.getValue(),
                             failedClaims.size() == 1
                                     ? "1 claim fails"
                                     : failedClaims.size() + " claims fail",
-                            names.collect(Collectors.joining(", ")),
-                            suffix);
+                            failedClaimNames.collect(Collectors.joining(", ")),
+                            moreClaimsSuffix);
         }
-        return rows.stream().allMatch(row -> row.finding().outcome().isSuccess())
+        return claimRows.stream().allMatch(row -> row.finding().verdict().isSuccess())
                 ? modelName.getValue() + " satisfies all its claims"
                 : modelName.getValue() + ": no violation found";
     }
 
     /// Returns the number of claims with each verdict, such as `holds 7, violated 1`.
-    private static String countVerdicts(List<ClaimRow> rows) {
-        return rows.stream()
-                .map(row -> row.finding().outcome())
+    private static String formatVerdictCounts(List<ClaimRow> claimRows) {
+        return claimRows.stream()
+                .map(row -> row.finding().verdict())
                 .sorted()
                 .collect(
                         Collectors.groupingBy(
                                 ClaimVerdict::label, LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(each -> each.getKey() + " " + each.getValue())
+                .map(verdictCount -> verdictCount.getKey() + " " + verdictCount.getValue())
                 .collect(Collectors.joining(", "));
     }
 
-    private static String count(int number, String noun) {
-        return number == 1 ? "1 " + noun : number + " " + noun + "s";
+    private static String pluralize(int count, String noun) {
+        return count == 1 ? "1 " + noun : count + " " + noun + "s";
     }
 }

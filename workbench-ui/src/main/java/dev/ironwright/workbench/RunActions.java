@@ -1,10 +1,10 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.workbench.ClaimActions.Instantiator;
+import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Analyses;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.sampling.BackgroundAnalyses;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.nio.file.Path;
@@ -20,168 +20,200 @@ public final class RunActions {
             "Searches are disabled. Answer the scenario's question or end the manual"
                     + " bug hunt first.";
 
-    private final WorkbenchViewModel window;
-    private final Analyses analyses;
-    private final Instantiator instantiator;
+    private final WorkbenchViewModel workbench;
+    private final BackgroundAnalyses analyses;
+    private final ModelInstantiator instantiator;
 
-    RunActions(WorkbenchViewModel window, Analyses analyses, Instantiator instantiator) {
-        this.window = window;
+    RunActions(
+            WorkbenchViewModel workbench,
+            BackgroundAnalyses analyses,
+            ModelInstantiator instantiator) {
+        this.workbench = workbench;
         this.analyses = analyses;
         this.instantiator = instantiator;
     }
 
-    public void run() {
-        if (window.disabledReason().get().isEmpty()) {
+    public void startSearch() {
+        if (workbench.runDisabledReason().get().isEmpty()) {
             withSavedModel(subject -> {
-                if (window.run().running().get()) {
+                if (workbench.searchRun().isRunning().get()) {
                     return; // Run was requested twice.
                 }
-                var checkpointedSearch = window.form().withCheckpoint(subject);
-                window.trace().clear();
-                window.pageProperty().set(Page.SEARCH);
-                window.run().start(checkpointedSearch);
+                var checkpointedSearch = workbench.form().withCheckpoint(subject);
+                workbench.trace().clear();
+                workbench.pageProperty().set(Page.SEARCH);
+                workbench.searchRun().startSearch(checkpointedSearch);
             });
         }
     }
 
-    public void estimate() {
+    public void estimateSize() {
         runIfReady(subject ->
-                analyses.estimate(
+                analyses.startSizeEstimation(
                         subject,
-                        flags -> window.form().estimateCommand(subject.modelNameOrPath(), flags)));
+                        commandLineFlags ->
+                                workbench
+                                        .form()
+                                        .estimateCommand(
+                                                subject.modelNameOrPath(), commandLineFlags)));
     }
 
     public void simulate() {
         runIfReady(subject ->
-                analyses.simulate(
+                analyses.startSimulation(
                         subject,
-                        flags ->
-                                window.form().simulationCommand(subject.modelNameOrPath(), flags)));
+                        commandLineFlags ->
+                                workbench
+                                        .form()
+                                        .simulationCommand(
+                                                subject.modelNameOrPath(), commandLineFlags)));
     }
 
-    public void mutate() {
+    public void runMutationTesting() {
         runIfReady(subject ->
-                analyses.mutate(
+                analyses.startMutationTesting(
                         subject,
-                        window.form().modelCommand("mutate", subject.modelNameOrPath(), Map.of())));
+                        workbench
+                                .form()
+                                .modelCommand("mutate", subject.modelNameOrPath(), Map.of())));
     }
 
-    /// Generates the implementation into a subfolder of `folder`.
-    public void generate(Path folder) {
+    /// Generates the implementation into a subfolder of `parentFolder`.
+    public void generateCode(Path parentFolder) {
         runIfReady(subject -> {
-            var outputFolder = DefaultFolders.generatedCodeFolder(folder, subject.name());
-            var flags = Map.of("--out", outputFolder.toString());
-            analyses.generate(
+            var outputFolder = DefaultFolders.generatedCodeFolder(parentFolder, subject.name());
+            var commandLineFlags = Map.of("--out", outputFolder.toString());
+            analyses.startCodeGeneration(
                     subject,
                     outputFolder,
-                    window.form().modelCommand("generate", subject.modelNameOrPath(), flags));
+                    workbench
+                            .form()
+                            .modelCommand("generate", subject.modelNameOrPath(), commandLineFlags));
         });
     }
 
     /// Reduces the trace that is shown to atomic steps.
-    public void reduce() {
-        window.trace()
+    public void reduceTrace() {
+        workbench
+                .trace()
                 .displayedTraceProperty()
                 .get()
-                .ifPresent(it -> {
-                    window.pageProperty().set(Page.TRACE);
-                    analyses.reduce(it.subject(), it.trace());
+                .ifPresent(displayedTrace -> {
+                    workbench.pageProperty().set(Page.TRACE);
+                    analyses.startTraceReduction(
+                            displayedTrace.configuredModel(), displayedTrace.trace());
                 });
     }
 
     /// Explores from the selected step of the cluster or trace, depending on the page.
     public void exploreFromHere() {
-        if (window.pageProperty().get() == Page.CLUSTER) {
-            window.cluster()
-                    .steps()
-                    .explore((it, execution) ->
-                            window.manualExploration().begin(it, execution, false));
+        if (workbench.pageProperty().get() == Page.CLUSTER) {
+            workbench
+                    .cluster()
+                    .stepsViewModel()
+                    .exploreSelectedStep((it, execution) ->
+                            workbench.manualExploration().beginExploration(it, execution, false));
             return;
         }
-        var trace = window.trace();
+        var trace = workbench.trace();
         trace.displayedTraceProperty()
                 .get()
                 .ifPresent(it ->
-                        window.manualExploration()
-                                .begin(it.subject(), trace.prefixToSelection(it), true));
+                        workbench
+                                .manualExploration()
+                                .beginExploration(
+                                        it.configuredModel(), trace.prefixToSelection(it), true));
     }
 
     /// Searches from the state selected on the Trace or Explore page.
     public void searchFromHere() {
-        if (window.pageProperty().get() == Page.EXPLORE && window.explore().isSearchDisabled()) {
-            window.notices().inform(SEARCH_DISABLED_MESSAGE);
-        } else if (window.run().running().get()) {
-            window.notices().inform("A search is already running. Stop it first.");
-        } else if (window.pageProperty().get() == Page.EXPLORE) {
-            search(plan -> window.explore().searchFromHere(plan));
-            if (window.explore().tree().filter(it -> it.current().outOfBounds()).isPresent()) {
-                window.notices()
-                        .inform(
+        if (workbench.pageProperty().get() == Page.EXPLORE
+                && workbench.explore().isSearchDisabled()) {
+            workbench.notices().showInformation(SEARCH_DISABLED_MESSAGE);
+        } else if (workbench.searchRun().isRunning().get()) {
+            workbench.notices().showInformation("A search is already running. Stop it first.");
+        } else if (workbench.pageProperty().get() == Page.EXPLORE) {
+            startContinuedSearch(plan -> workbench.explore().searchFromHere(plan));
+            if (workbench
+                    .explore()
+                    .explorationTree()
+                    .filter(it -> it.currentNode().isOutOfBounds())
+                    .isPresent()) {
+                workbench
+                        .notices()
+                        .showInformation(
                                 "This search starts outside the checked bounds. It uses the bounds"
                                     + " of manual exploration, and stops after at most one million"
                                     + " states.");
             }
         } else {
-            window.trace().displayedTraceProperty().get().ifPresent(this::searchFromSelectedState);
+            workbench
+                    .trace()
+                    .displayedTraceProperty()
+                    .get()
+                    .ifPresent(this::searchFromSelectedState);
         }
     }
 
     private void searchFromSelectedState(DisplayedTrace displayedTrace) {
-        if (displayedTrace.ending() == DisplayedTrace.Ending.NOT_INDUCTIVE) {
-            window.notices()
-                    .inform(
+        if (displayedTrace.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE) {
+            workbench
+                    .notices()
+                    .showInformation(
                             "This trace starts in a state that may be unreachable."
                                     + " Search from a trace that starts in an initial state.");
             return;
         }
-        search(plan ->
+        startContinuedSearch(plan ->
                 Optional.of(
                         displayedTrace
-                                .subject()
+                                .configuredModel()
                                 .continuingFrom(
-                                        window.trace().prefixToSelection(displayedTrace), plan)));
+                                        workbench.trace().prefixToSelection(displayedTrace),
+                                        plan)));
     }
 
-    private void search(Function<Plan, Optional<Subject>> subject) {
+    private void startContinuedSearch(Function<Plan, Optional<ConfiguredModel>> subjectForPlan) {
         try {
-            subject.apply(window.form().options().plan())
-                    .ifPresent(continuation -> {
-                        window.trace().clear();
-                        window.pageProperty().set(Page.SEARCH);
-                        window.run().start(continuation);
+            subjectForPlan
+                    .apply(workbench.form().options().plan())
+                    .ifPresent(continuedSubject -> {
+                        workbench.trace().clear();
+                        workbench.pageProperty().set(Page.SEARCH);
+                        workbench.searchRun().startSearch(continuedSubject);
                     });
         } catch (IllegalArgumentException e) {
-            window.notices().inform(String.valueOf(e.getMessage()));
+            workbench.notices().showInformation(String.valueOf(e.getMessage()));
         }
     }
 
     public void startCluster() {
-        runIfReady(Page.CLUSTER, window.cluster()::start);
+        runIfReady(Page.CLUSTER, workbench.cluster()::start);
     }
 
     /// Checks the step logs of externally started servers.
-    public void followLogs(Path folder) {
-        runIfReady(Page.CLUSTER, subject -> window.cluster().follow(subject, folder));
+    public void followLogs(Path logFolder) {
+        runIfReady(Page.CLUSTER, subject -> workbench.cluster().followStepLogs(subject, logFolder));
     }
 
-    private void runIfReady(Consumer<Subject> callback) {
+    private void runIfReady(Consumer<ConfiguredModel> callback) {
         runIfReady(Page.SEARCH, callback);
     }
 
-    private void runIfReady(Page page, Consumer<Subject> callback) {
-        if (page == Page.SEARCH && window.explore().bugHuntProperty().get()) {
-            window.notices().inform(Readiness.BUG_HUNT_MESSAGE);
+    private void runIfReady(Page page, Consumer<ConfiguredModel> callback) {
+        if (page == Page.SEARCH && workbench.explore().bugHuntModeProperty().get()) {
+            workbench.notices().showInformation(RunReadiness.BUG_HUNT_MESSAGE);
             return;
         }
-        if (!window.whyNotReady().isEmpty()) {
-            window.notices().inform(window.whyNotReady());
+        if (!workbench.notReadyReason().isEmpty()) {
+            workbench.notices().showInformation(workbench.notReadyReason());
             return;
         }
-        window.pageProperty().set(page);
+        workbench.pageProperty().set(page);
         withSavedModel(callback);
     }
 
-    private void withSavedModel(Consumer<Subject> callback) {
-        window.source().withCurrentModel(model -> instantiator.instantiate(model, callback));
+    private void withSavedModel(Consumer<ConfiguredModel> callback) {
+        workbench.source().withCurrentModel(model -> instantiator.instantiate(model, callback));
     }
 }

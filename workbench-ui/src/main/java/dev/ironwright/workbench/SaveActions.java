@@ -1,15 +1,15 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.files.Outputs;
-import dev.ironwright.workbench.questions.QuestionsViewModel.Answer;
-import dev.ironwright.workbench.questions.QuestionsViewModel.Question;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.questions.ConfirmationViewModel.Confirmation;
+import dev.ironwright.workbench.questions.ConfirmationViewModel.DialogChoice;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.source.EditConflict;
 import dev.ironwright.workbench.source.ModelCopy;
 import dev.ironwright.workbench.source.OpenFile;
-import dev.ironwright.workbench.source.Recovery;
 import dev.ironwright.workbench.source.SourceViewModel;
+import dev.ironwright.workbench.source.UnsavedEditBackups;
 import dev.ironwright.workbench.source.UnsavedEdits;
 
 import java.nio.file.Path;
@@ -23,28 +23,29 @@ import java.util.stream.Collectors;
 public final class SaveActions {
 
     private final SourceViewModel source;
-    private final Outputs outputs;
-    private final WorkbenchViewModel window;
+    private final ExportWriter fileOutputs;
+    private final WorkbenchViewModel workbench;
 
-    private final Optional<Recovery> recovery;
+    private final Optional<UnsavedEditBackups> recovery;
 
     SaveActions(
-            WorkbenchViewModel window,
+            WorkbenchViewModel workbench,
             SourceViewModel source,
-            Outputs outputs,
-            Optional<Recovery> recovery) {
-        this.window = window;
+            ExportWriter fileOutputs,
+            Optional<UnsavedEditBackups> recovery) {
+        this.workbench = workbench;
         this.source = source;
-        this.outputs = outputs;
+        this.fileOutputs = fileOutputs;
         this.recovery = recovery;
         source.conflictingFileProperty().subscribe(this::notifyConflict);
     }
 
-    private void notifyConflict(Optional<OpenFile> file) {
-        if (window.pageProperty().get() != Page.MODEL) {
-            file.ifPresent(it ->
-                    window.notices()
-                            .inform(
+    private void notifyConflict(Optional<OpenFile> conflictingFile) {
+        if (workbench.pageProperty().get() != Page.MODEL) {
+            conflictingFile.ifPresent(it ->
+                    workbench
+                            .notices()
+                            .showInformation(
                                     ("Another program has changed %s. Choose which"
                                                     + " version to keep on the Model page.")
                                             .formatted(it.shortName())));
@@ -52,9 +53,9 @@ public final class SaveActions {
     }
 
     /// Polls for external changes and backs up unsaved edits. Called every second.
-    public void poll() {
+    public void pollAndBackUp() {
         source.pollForChanges();
-        recovery.ifPresent(Recovery::backUp);
+        recovery.ifPresent(UnsavedEditBackups::backUpIfChanged);
     }
 
     /// Offers to recover edits left by a crash.
@@ -64,55 +65,63 @@ public final class SaveActions {
                         orphanedBackups.forEach((path, it) -> offerRecovery(backups, path, it))));
     }
 
-    private void offerRecovery(Recovery backups, Path backupFile, UnsavedEdits edits) {
-        var names =
-                edits.texts().stream()
-                        .map(UnsavedEdits.Text::file)
+    private void offerRecovery(UnsavedEditBackups backups, Path backupFile, UnsavedEdits edits) {
+        var fileNames =
+                edits.unsavedFiles().stream()
+                        .map(UnsavedEdits.UnsavedFile::fileName)
                         .collect(Collectors.joining("\n"));
-        window.questions()
-                .show(
-                        new Question(
+        workbench
+                .questions()
+                .showDialog(
+                        new Confirmation(
                                 "Recover unsaved changes?",
-                                names + "\n\nThe workbench exited before these changes were saved.",
+                                fileNames
+                                        + "\n\n"
+                                        + "The workbench exited before these changes were saved.",
                                 List.of(
-                                        Answer.safe(
+                                        DialogChoice.nonDestructive(
                                                 "Recover",
                                                 () ->
                                                         confirmDiscardingEdits(() ->
-                                                                window.recover(
+                                                                workbench.recoverEdits(
                                                                         edits,
                                                                         () ->
-                                                                                backups.markHandled(
-                                                                                        backupFile)))),
-                                        Answer.destructive(
+                                                                                backups
+                                                                                        .scheduleBackupDeletion(
+                                                                                                backupFile)))),
+                                        DialogChoice.destructive(
                                                 "Discard",
-                                                () -> backups.markHandled(backupFile)))));
+                                                () ->
+                                                        backups.scheduleBackupDeletion(
+                                                                backupFile)))));
     }
 
     /// Creates a new protocol project.
-    public void newProtocol(Choosers choosers) {
-        confirmDiscardingEdits(() -> new NewProtocol(window, choosers, outputs).begin());
+    public void newProtocol(FileChoosers choosers) {
+        confirmDiscardingEdits(
+                () -> new NewProtocolWizard(workbench, choosers, fileOutputs).promptForTemplate());
     }
 
     /// Saves a copy of the model, including unsaved edits, and opens it. A model with several
     /// files is copied to a new folder.
-    public void saveCopy(Choosers choosers) {
-        var files = source.filesProperty().get();
+    public void saveCopy(FileChoosers choosers) {
+        var files = source.openFilesProperty().get();
         if (files.isEmpty()) {
             return;
         }
-        var target =
+        var targetPath =
                 files.size() == 1
-                        ? choosers.saveAs(files.getFirst().shortName())
-                        : choosers.saveFolder("Save a copy in a new folder", folderName());
-        target.ifPresent(path ->
-                write(
-                        ModelCopy.of(files, path),
-                        () -> window.show(path.toString()),
+                        ? choosers.chooseModelSaveFile(files.getFirst().shortName())
+                        : choosers.chooseNewFolder(
+                                "Save a copy in a new folder", suggestedFolderName());
+        targetPath.ifPresent(path ->
+                writeFiles(
+                        ModelCopy.textsByTargetPath(files, path),
+                        () -> workbench.openWithoutPrompt(path.toString()),
                         () -> saveCopy(choosers)));
     }
 
-    private String folderName() {
+    private String suggestedFolderName() {
         var modelNameOrPath = source.modelNameOrPathProperty().get();
         return modelNameOrPath
                 .substring(
@@ -124,77 +133,84 @@ public final class SaveActions {
     }
 
     /// Saves the editor's version of a conflicting file under another name.
-    public void saveEditorVersion(Choosers choosers) {
-        source.fileProperty()
+    public void saveEditorVersion(FileChoosers choosers) {
+        source.displayedFileProperty()
                 .get()
                 .ifPresent(file ->
-                        choosers.saveAs(file.shortName())
+                        choosers.chooseModelSaveFile(file.shortName())
                                 .ifPresent(path ->
-                                        write(
+                                        writeFiles(
                                                 Map.of(path, file.textForCopy()),
                                                 () -> resolveConflict(file, path),
                                                 () -> saveEditorVersion(choosers))));
     }
 
-    private void resolveConflict(OpenFile file, Path copy) {
-        window.notices().inform("Saved your version to " + copy);
-        if (file.conflictProperty().get().orElse(null) instanceof EditConflict.Changed) {
-            source.takeTheirs(file);
-        } else if (source.filesProperty().get().size() == 1) {
-            window.show(copy.toString());
+    private void resolveConflict(OpenFile file, Path copyPath) {
+        workbench.notices().showInformation("Saved your version to " + copyPath);
+        if (file.conflictProperty().get().orElse(null) instanceof EditConflict.ChangedOnDisk) {
+            source.takeDiskVersion(file);
+        } else if (source.openFilesProperty().get().size() == 1) {
+            workbench.openWithoutPrompt(copyPath.toString());
         } else {
             source.closeFile(file);
         }
     }
 
-    private void write(Map<Path, String> texts, Runnable onSaved, Runnable chooseAnotherFile) {
-        outputs.write(
-                texts,
-                new Outputs.Callbacks(onSaved, window.notices()::reportError, chooseAnotherFile));
+    private void writeFiles(
+            Map<Path, String> textsByPath, Runnable onSaved, Runnable chooseAnotherFile) {
+        fileOutputs.writeTexts(
+                textsByPath,
+                new ExportWriter.WriteCallbacks(
+                        onSaved, workbench.notices()::reportError, chooseAnotherFile));
     }
 
     /// Runs `callback` once the user has confirmed losing any running search, edits or notes.
-    public void close(Runnable callback) {
-        Runnable finish =
+    public void confirmClose(Runnable callback) {
+        Runnable finishClosing =
                 () -> {
-                    recovery.ifPresent(Recovery::deleteBackup);
+                    recovery.ifPresent(UnsavedEditBackups::deleteBackup);
                     callback.run();
                 };
-        Runnable confirmUnsaved =
-                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(finish));
-        if (!window.run().running().get()) {
-            confirmUnsaved.run();
+        Runnable confirmUnsavedWork =
+                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(finishClosing));
+        if (!workbench.searchRun().isRunning().get()) {
+            confirmUnsavedWork.run();
             return;
         }
-        window.questions()
-                .show(
-                        new Question(
+        workbench
+                .questions()
+                .showDialog(
+                        new Confirmation(
                                 "Stop the search and close the window?",
                                 "A search is running. It can be resumed later only if"
                                         + " it has a checkpoint folder.",
-                                List.of(Answer.destructive("Stop and close", confirmUnsaved))));
+                                List.of(
+                                        DialogChoice.destructive(
+                                                "Stop and close", confirmUnsavedWork))));
     }
 
     private void confirmDiscardingExploration(Runnable callback) {
-        var showUnsaved = window.explore().scenario().findUnsaved();
-        if (showUnsaved.isEmpty()) {
+        var showUnsavedAction = workbench.explore().scenario().findUnsavedExploration();
+        if (showUnsavedAction.isEmpty()) {
             callback.run();
             return;
         }
-        window.questions()
-                .show(
-                        new Question(
+        workbench
+                .questions()
+                .showDialog(
+                        new Confirmation(
                                 "Close without saving your exploration?",
                                 "Your steps and notes on the Explore page will be lost unless you"
                                         + " save them as a scenario.",
                                 List.of(
-                                        Answer.safe(
+                                        DialogChoice.nonDestructive(
                                                 "Show the exploration",
                                                 () -> {
-                                                    window.pageProperty().set(Page.EXPLORE);
-                                                    showUnsaved.get().run();
+                                                    workbench.pageProperty().set(Page.EXPLORE);
+                                                    showUnsavedAction.get().run();
                                                 }),
-                                        Answer.destructive("Close without saving", callback))));
+                                        DialogChoice.destructive(
+                                                "Close without saving", callback))));
     }
 
     /// Runs `callback` once all edits are saved or discarded.
@@ -204,23 +220,25 @@ public final class SaveActions {
             callback.run();
             return;
         }
-        var singleFile = unsavedFiles.size() == 1;
-        var names = unsavedFiles.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
-        window.questions()
-                .show(
-                        new Question(
-                                singleFile
+        var isSingleFile = unsavedFiles.size() == 1;
+        var fileNames = unsavedFiles.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
+        workbench
+                .questions()
+                .showDialog(
+                        new Confirmation(
+                                isSingleFile
                                         ? "Save the changes to %s?"
                                                 .formatted(unsavedFiles.getFirst().shortName())
                                         : "Save the changes to %d files?"
                                                 .formatted(unsavedFiles.size()),
-                                names + "\n\nUnsaved changes will be lost.",
+                                fileNames + "\n\nUnsaved changes will be lost.",
                                 List.of(
-                                        Answer.safe("Save", () -> source.write(callback)),
-                                        Answer.destructive(
+                                        DialogChoice.nonDestructive(
+                                                "Save", () -> source.writeEdits(callback)),
+                                        DialogChoice.destructive(
                                                 "Discard the changes",
                                                 () -> {
-                                                    source.discard();
+                                                    source.discardEdits();
                                                     callback.run();
                                                 }))));
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.invariants.report.diagram.Exported;
-import dev.ironwright.workbench.machine.MachineView;
+import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
 import dev.ironwright.workbench.source.SourceView;
 
@@ -14,42 +14,53 @@ final class SearchTabs {
 
     private SearchTabs() {}
 
-    static Tab[] of(
-            WorkbenchViewModel model,
-            Commands commands,
-            SourceView source,
-            Consumer<Exported<?>> save) {
-        var analyses = model.analyses();
+    static Tab[] createAnalysisTabs(
+            WorkbenchViewModel workbench,
+            WorkbenchCommands commands,
+            SourceView sourceView,
+            Consumer<ExportableContent<?>> drawingSaver) {
+        var analyses = workbench.analyses();
         return new Tab[] {
-            AnalysisTabs.estimation(
-                    analyses.estimation(), commands.runs().estimate(), model::openTrace),
-            AnalysisTabs.simulation(
+            AnalysisTabs.createEstimationTab(
+                    analyses.sizeEstimation(),
+                    commands.runCommands().estimateSize(),
+                    workbench::openTrace),
+            AnalysisTabs.createSimulationTab(
                     analyses.simulation(),
-                    analyses.form(),
-                    commands.runs().simulate(),
-                    model::openTrace),
-            stateMachineTab(model, save),
-            AnalysisTabs.mutation(
+                    analyses.simulationForm(),
+                    commands.runCommands().simulate(),
+                    workbench::openTrace),
+            stateMachineTab(workbench, drawingSaver),
+            AnalysisTabs.createMutationTab(
                     analyses,
-                    commands.modelCommands().mutate(),
+                    commands.modelCommands().runMutationTesting(),
                     location -> {
-                        model.pageProperty().set(WorkbenchViewModel.Page.MODEL);
-                        source.jump(location.file(), location.line(), 1);
+                        workbench.pageProperty().set(WorkbenchViewModel.Page.MODEL);
+                        sourceView.jumpTo(location.file(), location.line(), 1);
                     }),
-            AnalysisTabs.generation(
-                    analyses.generation(), commands.modelCommands().generate(), model::openTrace)
+            AnalysisTabs.createGenerationTab(
+                    analyses.codeGeneration(),
+                    commands.modelCommands().generateCode(),
+                    workbench::openTrace)
         };
     }
 
     /// Creates the Trace page's tab that reduces a trace to atomic steps.
-    static Tab atomicStepsTab(WorkbenchViewModel model, Commands commands) {
-        return AnalysisTabs.reduction(
-                model.analyses().reduction(), commands.modelCommands().reduce(), model::openTrace);
+    static Tab atomicStepsTab(WorkbenchViewModel workbench, WorkbenchCommands commands) {
+        return AnalysisTabs.createReductionTab(
+                workbench.analyses().traceReduction(),
+                commands.modelCommands().reduceTrace(),
+                workbench::openTrace);
     }
 
-    private static Tab stateMachineTab(WorkbenchViewModel model, Consumer<Exported<?>> save) {
+    private static Tab stateMachineTab(
+            WorkbenchViewModel workbench, Consumer<ExportableContent<?>> drawingSaver) {
         var tab = new Tab("State machine");
-        tab.setContent(new MachineView(model.diagrams().machine(), save, tab.selectedProperty()));
+        tab.setContent(
+                new StateMachineView(
+                        workbench.diagrams().machineViewModel(),
+                        drawingSaver,
+                        tab.selectedProperty()));
         return tab;
     }
 }

@@ -27,42 +27,46 @@ import java.util.Locale;
 /// The row at the top of the window, with the menu bar, run controls and page selector.
 final class Toolbar extends HBox {
 
-    private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
+    private static final PseudoClass COMPACT_PSEUDO_CLASS = PseudoClass.getPseudoClass("compact");
 
     /// Below this width, the page icons and the theme button are omitted.
-    private static final double FULL_WIDTH = 1200;
+    private static final double MIN_FULL_LAYOUT_WIDTH = 1200;
 
-    private final WorkbenchViewModel model;
-    private final Commands commands;
+    private final WorkbenchViewModel workbench;
+    private final WorkbenchCommands commands;
 
-    Toolbar(WorkbenchViewModel model, Commands commands, MainMenu menus, Appearance appearance) {
-        this.model = model;
+    Toolbar(
+            WorkbenchViewModel workbench,
+            WorkbenchCommands commands,
+            MainMenu mainMenu,
+            Appearance appearance) {
+        this.workbench = workbench;
         this.commands = commands;
         getStyleClass().add("toolbar");
         setAlignment(Pos.CENTER_LEFT);
-        var run = commands.runs().start().button();
-        run.getStyleClass().addAll(Styles.ACCENT, "run-button");
-        var start = commands.pages().start().iconButton();
-        start.setId("page-start");
-        var theme = themeButton(appearance);
+        var runButton = commands.runCommands().startSearch().createButton();
+        runButton.getStyleClass().addAll(Styles.ACCENT, "run-button");
+        var startPageButton = commands.pageCommands().showStartPage().createIconButton();
+        startPageButton.setId("page-start");
+        var themeButton = themeButton(appearance);
         getChildren()
                 .addAll(
-                        commands.views().library().iconButton(),
-                        menus,
+                        commands.viewCommands().toggleLibrary().createIconButton(),
+                        mainMenu,
                         separator(),
-                        commands.files().save().iconButton(),
-                        run,
+                        commands.fileCommands().save().createIconButton(),
+                        runButton,
                         pauseButton(),
-                        commands.runs().stop().iconButton(),
+                        commands.runCommands().stopSearch().createIconButton(),
                         Panes.spacer(),
-                        start,
-                        pages(),
-                        theme);
+                        startPageButton,
+                        createPageSelector(),
+                        themeButton);
         widthProperty()
-                .map(width -> width.doubleValue() < FULL_WIDTH)
-                .subscribe(compact -> {
-                    pseudoClassStateChanged(COMPACT, compact);
-                    Panes.show(theme, !compact);
+                .map(width -> width.doubleValue() < MIN_FULL_LAYOUT_WIDTH)
+                .subscribe(isCompact -> {
+                    pseudoClassStateChanged(COMPACT_PSEUDO_CLASS, isCompact);
+                    Panes.setShown(themeButton, !isCompact);
                 });
     }
 
@@ -72,52 +76,79 @@ final class Toolbar extends HBox {
 
     /// Creates the pause button, which shows a play icon while the search is paused.
     private Button pauseButton() {
-        var button = commands.runs().pause().iconButton();
-        model.run()
-                .paused()
-                .subscribe(paused ->
+        var button = commands.runCommands().pauseSearch().createIconButton();
+        workbench
+                .searchRun()
+                .isPaused()
+                .subscribe(isPaused ->
                         ((FontIcon) button.getGraphic())
-                                .setIconCode(paused ? Feather.PLAY_CIRCLE : Feather.PAUSE));
+                                .setIconCode(isPaused ? Feather.PLAY_CIRCLE : Feather.PAUSE));
         return button;
     }
 
-    private HBox pages() {
-        var group = new ToggleGroup();
-        var box =
+    private HBox createPageSelector() {
+        var toggleGroup = new ToggleGroup();
+        var pageButtons =
                 new HBox(
-                        page(commands.pages().model(), Page.MODEL, group, Styles.LEFT_PILL),
-                        page(commands.pages().search(), Page.SEARCH, group, Styles.CENTER_PILL),
-                        page(commands.pages().trace(), Page.TRACE, group, Styles.CENTER_PILL),
-                        page(commands.pages().explore(), Page.EXPLORE, group, Styles.CENTER_PILL),
-                        page(commands.pages().claims(), Page.CLAIMS, group, Styles.CENTER_PILL),
-                        page(commands.pages().cluster(), Page.CLUSTER, group, Styles.RIGHT_PILL));
-        box.setAlignment(Pos.CENTER);
-        box.getStyleClass().add("pages");
-        return box;
+                        createPageButton(
+                                commands.pageCommands().showModelPage(),
+                                Page.MODEL,
+                                toggleGroup,
+                                Styles.LEFT_PILL),
+                        createPageButton(
+                                commands.pageCommands().showSearchPage(),
+                                Page.SEARCH,
+                                toggleGroup,
+                                Styles.CENTER_PILL),
+                        createPageButton(
+                                commands.pageCommands().showTracePage(),
+                                Page.TRACE,
+                                toggleGroup,
+                                Styles.CENTER_PILL),
+                        createPageButton(
+                                commands.pageCommands().showExplorePage(),
+                                Page.EXPLORE,
+                                toggleGroup,
+                                Styles.CENTER_PILL),
+                        createPageButton(
+                                commands.pageCommands().showClaimsPage(),
+                                Page.CLAIMS,
+                                toggleGroup,
+                                Styles.CENTER_PILL),
+                        createPageButton(
+                                commands.pageCommands().showClusterPage(),
+                                Page.CLUSTER,
+                                toggleGroup,
+                                Styles.RIGHT_PILL));
+        pageButtons.setAlignment(Pos.CENTER);
+        pageButtons.getStyleClass().add("pages");
+        return pageButtons;
     }
 
-    private ToggleButton page(Command command, Page page, ToggleGroup group, String shape) {
+    private ToggleButton createPageButton(
+            Command command, Page page, ToggleGroup toggleGroup, String pillStyleClass) {
         var button = new ToggleButton(command.name(), Icons.of(command.icon()));
-        button.setToggleGroup(group);
-        button.getStyleClass().addAll(shape, "page-button");
+        button.setToggleGroup(toggleGroup);
+        button.getStyleClass().addAll(pillStyleClass, "page-button");
         button.setId("page-" + command.name().toLowerCase(Locale.ROOT));
         button.setMinWidth(USE_PREF_SIZE);
-        Buttons.setHelp(button, command.name() + " (" + command.keys().getFirst() + ")");
+        Buttons.setHelpText(button, command.name() + " (" + command.shortcuts().getFirst() + ")");
         button.setOnAction(_ -> {
             button.setSelected(true);
             command.run();
         });
-        model.pageProperty().subscribe(current -> button.setSelected(current == page));
+        workbench.pageProperty().subscribe(currentPage -> button.setSelected(currentPage == page));
         return button;
     }
 
     private Button themeButton(Appearance appearance) {
-        var button = commands.views().theme().iconButton();
+        var button = commands.viewCommands().toggleTheme().createIconButton();
         appearance
                 .themeProperty()
-                .subscribe(current ->
+                .subscribe(currentTheme ->
                         ((FontIcon) button.getGraphic())
-                                .setIconCode(current == Theme.LIGHT ? Feather.MOON : Feather.SUN));
+                                .setIconCode(
+                                        currentTheme == Theme.LIGHT ? Feather.MOON : Feather.SUN));
         return button;
     }
 }

@@ -3,27 +3,27 @@ package dev.ironwright.workbench;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.itf.Origin;
+import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.itf.TraceNote;
+import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.diagram.Execution;
-import dev.ironwright.invariants.report.diagram.Export;
+import dev.ironwright.invariants.report.diagram.ExportResult;
+import dev.ironwright.invariants.report.diagram.ExportableTrace;
 import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.internal.source.InputFile;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ExploreViewModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.files.Outputs;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Choosers;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
-import dev.ironwright.workbench.trace.model.DisplayedTrace.Ending;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
 import dev.ironwright.workbench.trace.model.TraceSelection;
 import dev.ironwright.workbench.trace.sequence.CondensedSequence;
 
@@ -44,44 +44,44 @@ public final class TraceFiles {
     /// The extension of trace files that can be reopened.
     public static final String ITF_EXTENSION = ".itf.json";
 
-    private final WorkbenchViewModel window;
-    private final Services.Opener modelOpener;
-    private final Outputs outputs;
+    private final WorkbenchViewModel workbench;
+    private final BackendServices.ModelLoader modelOpener;
+    private final ExportWriter fileOutputs;
     private final Threads threads;
 
     TraceFiles(
-            WorkbenchViewModel window,
-            Services.Opener modelOpener,
-            Outputs outputs,
+            WorkbenchViewModel workbench,
+            BackendServices.ModelLoader modelOpener,
+            ExportWriter fileOutputs,
             Threads threads) {
-        this.window = window;
+        this.workbench = workbench;
         this.modelOpener = modelOpener;
-        this.outputs = outputs;
+        this.fileOutputs = fileOutputs;
         this.threads = threads;
     }
 
     /// True while there is an execution to save.
-    BooleanBinding savable() {
+    BooleanBinding canSaveTrace() {
         return Bindings.createBooleanBinding(
                 () -> currentTrace().isPresent(),
-                window.pageProperty(),
-                window.trace().displayedTraceProperty(),
-                window.explore().positionVersionProperty());
+                workbench.pageProperty(),
+                workbench.trace().displayedTraceProperty(),
+                workbench.explore().positionChangeCountProperty());
     }
 
     /// Returns the trace that the user is looking at: the manually explored path if the
     /// Explore page is open, otherwise the trace of the Trace page.
     private Optional<DisplayedTrace> currentTrace() {
-        return window.pageProperty().get() == Page.EXPLORE
-                ? exploredTrace(window.explore())
-                : window.trace().displayedTraceProperty().get();
+        return workbench.pageProperty().get() == Page.EXPLORE
+                ? exploredTrace(workbench.explore())
+                : workbench.trace().displayedTraceProperty().get();
     }
 
     private static Optional<DisplayedTrace> exploredTrace(ExploreViewModel explore) {
-        var path = explore.tree().map(ExplorationTree::path);
-        return explore.subject()
+        var exploredPath = explore.explorationTree().map(ExplorationTree::activePath);
+        return explore.configuredModel()
                 .flatMap(subject ->
-                        path.map(nodes ->
+                        exploredPath.map(nodes ->
                                 exploredTrace(
                                         subject,
                                         nodes.getLast(),
@@ -89,123 +89,139 @@ public final class TraceFiles {
     }
 
     private static DisplayedTrace exploredTrace(
-            Subject subject, ExplorationNode last, String scenarioTitle) {
-        var violation =
-                last.claimResults().stream().flatMap(it -> it.violations().stream()).findFirst();
+            ConfiguredModel subject, ExplorationNode lastNode, String scenarioTitle) {
+        var firstViolation =
+                lastNode.claimResults().stream()
+                        .flatMap(it -> it.violations().stream())
+                        .findFirst();
         var title =
-                violation
-                        .map(claim -> "violates " + claim.property())
+                firstViolation
+                        .map(violatedClaim -> "violates " + violatedClaim.property())
                         .orElse(scenarioTitle.isBlank() ? "explored by hand" : scenarioTitle);
         return new DisplayedTrace(
                 subject,
-                last.trace(),
-                violation.isPresent() ? Ending.VIOLATED : Ending.REACHED,
+                lastNode.traceFromRoot(),
+                firstViolation.isPresent() ? TraceOutcome.VIOLATED : TraceOutcome.REACHED,
                 title,
                 "");
     }
 
     /// Prompts for a file, and exports the current trace in the format of its extension.
-    public void save(Choosers choosers) {
+    public void save(FileChoosers choosers) {
         currentTrace()
                 .ifPresent(it ->
-                        choosers.saveTrace(it.subject().model().model().name() + ".html")
+                        choosers.chooseTraceSaveFile(
+                                        it.configuredModel().loadedModel().model().name() + ".html")
                                 .ifPresent(file -> save(it, file, choosers)));
     }
 
-    private void save(DisplayedTrace displayedTrace, Path file, Choosers choosers) {
-        var format = FileFormats.EXECUTION.of(file);
+    private void save(DisplayedTrace displayedTrace, Path file, FileChoosers choosers) {
+        var format = FileFormats.TRACE_FORMATS.findForFile(file);
         if (format.isEmpty() && !isItfFile(file.toString())) {
-            window.notices()
-                    .inform(
+            workbench
+                    .notices()
+                    .showInformation(
                             "Unsupported file extension. Use one of: %s, %s"
-                                    .formatted(ITF_EXTENSION, FileFormats.EXECUTION.allEndings()));
+                                    .formatted(
+                                            ITF_EXTENSION,
+                                            FileFormats.TRACE_FORMATS.describeExtensions()));
             return;
         }
-        if (format.isEmpty() && leavesBounds()) {
-            window.notices()
-                    .inform(
+        if (format.isEmpty() && isPathOutOfBounds()) {
+            workbench
+                    .notices()
+                    .showInformation(
                             "A trace file cannot store steps outside the checked bounds. Save a"
                                     + " scenario instead.");
             return;
         }
-        var diagram = CondensedSequence.of(selection());
-        var notes = notes();
-        var files = new DrawingFiles(outputs, window.notices(), threads);
+        var sequenceDiagram = CondensedSequence.of(currentSelection());
+        var notes = explorationNotes();
+        var diagramExporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
         threads.submit(
                 () ->
                         format.map(it ->
                                         it.export(
-                                                execution(displayedTrace)
-                                                        .showing(diagram)
+                                                toExecution(displayedTrace)
+                                                        .withVisibleSequence(sequenceDiagram)
                                                         .withNotes(notes)))
                                 .orElseGet(() ->
-                                        Export.of(
+                                        ExportResult.of(
                                                 toItfJson(displayedTrace, notes)
                                                         .getBytes(StandardCharsets.UTF_8))),
-                export -> files.write("trace", export, file, () -> save(choosers)),
-                window.notices()::reportError);
+                export -> diagramExporter.writeExport("trace", export, file, () -> save(choosers)),
+                workbench.notices()::reportError);
     }
 
-    private boolean leavesBounds() {
-        return window.pageProperty().get() == Page.EXPLORE
-                && window.explore()
-                        .tree()
-                        .filter(it -> it.path().getLast().outOfBounds())
+    private boolean isPathOutOfBounds() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                && workbench
+                        .explore()
+                        .explorationTree()
+                        .filter(it -> it.activePath().getLast().isOutOfBounds())
                         .isPresent();
     }
 
-    private TraceSelection selection() {
-        return window.pageProperty().get() == Page.EXPLORE
-                ? window.explore().path()
-                : window.trace();
+    private TraceSelection currentSelection() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                ? workbench.explore().traceViewModel()
+                : workbench.trace();
     }
 
     /// Returns the user's notes on the manually explored path, or an empty list if the Explore
     /// page is not open.
-    private List<TraceNote> notes() {
-        if (window.pageProperty().get() != Page.EXPLORE) {
+    private List<TraceNote> explorationNotes() {
+        if (workbench.pageProperty().get() != Page.EXPLORE) {
             return List.of();
         }
-        var scenario = window.explore().scenario();
+        var scenario = workbench.explore().scenario();
         var notes =
                 new ArrayList<>(
-                        TraceNote.introduction(
+                        TraceNote.introductionNotes(
                                 scenario.titleProperty().get(),
                                 scenario.descriptionProperty().get()));
-        var path = window.explore().tree().map(ExplorationTree::path).orElse(List.of());
-        for (int state = 0; state < path.size(); state++) {
-            for (var text : path.get(state).notes()) {
-                notes.add(new TraceNote(state, text));
+        var exploredPath =
+                workbench
+                        .explore()
+                        .explorationTree()
+                        .map(ExplorationTree::activePath)
+                        .orElse(List.of());
+        for (int stateIndex = 0; stateIndex < exploredPath.size(); stateIndex++) {
+            for (var noteText : exploredPath.get(stateIndex).notes()) {
+                notes.add(new TraceNote(stateIndex, noteText));
             }
         }
         return notes;
     }
 
-    private static Execution execution(DisplayedTrace displayedTrace) {
-        var subject = displayedTrace.subject();
-        return Execution.of(
+    private static ExportableTrace toExecution(DisplayedTrace displayedTrace) {
+        var subject = displayedTrace.configuredModel();
+        return ExportableTrace.of(
                 subject.name() + " – " + displayedTrace.title(),
-                List.of(displayedTrace.detail(), subject.command()).stream()
+                List.of(displayedTrace.violationDetail(), subject.commandLine()).stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
                 displayedTrace.trace(),
                 subject.instance(),
-                displayedTrace.loop());
+                displayedTrace.loopStartIndex());
     }
 
     private static String toItfJson(DisplayedTrace displayedTrace, List<TraceNote> notes) {
-        var subject = displayedTrace.subject();
-        var claim = displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
-        var origin =
-                Origin.of(
+        var subject = displayedTrace.configuredModel();
+        var claimName =
+                displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
+        var traceOrigin =
+                TraceOrigin.of(
                         subject.modelNameOrPath(),
-                        subject.model(),
+                        subject.loadedModel(),
                         subject.instance(),
-                        displayedTrace.ending().verdict(),
-                        subject.instance().model().claim(claim).map(ClaimType::name));
-        var json = ItfTrace.json(origin, TraceTree.of(displayedTrace.trace(), subject.instance()));
-        displayedTrace.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
-        return ItfFile.sealed(TraceNote.addTo(json, notes));
+                        displayedTrace.outcome().verdictName(),
+                        subject.instance().model().claim(claimName).map(ClaimType::name));
+        var json =
+                ItfWriter.traceJson(
+                        traceOrigin, TraceTree.of(displayedTrace.trace(), subject.instance()));
+        displayedTrace.loopStartIndex().ifPresent(loopStart -> json.addProperty("loop", loopStart));
+        return ItfFile.formatWithChecksum(TraceNote.addToTrace(json, notes));
     }
 
     static boolean isItfFile(String name) {
@@ -218,29 +234,30 @@ public final class TraceFiles {
                 () -> readAndReplay(file),
                 displayedTrace -> {
                     if (!displayedTrace
-                            .subject()
+                            .configuredModel()
                             .modelNameOrPath()
-                            .equals(window.source().modelNameOrPathProperty().get())) {
-                        window.show(displayedTrace.subject().modelNameOrPath());
+                            .equals(workbench.source().modelNameOrPathProperty().get())) {
+                        workbench.openWithoutPrompt(
+                                displayedTrace.configuredModel().modelNameOrPath());
                     }
-                    window.openTrace(displayedTrace);
+                    workbench.openTrace(displayedTrace);
                 },
-                window.notices()::reportError);
+                workbench.notices()::reportError);
     }
 
     /// Compares the displayed trace with the one in a file.
-    void compare(Path file) {
+    void compareWithFile(Path file) {
         threads.submit(
                 () -> readAndReplay(file),
-                window.trace()::compareWith,
-                window.notices()::reportError);
+                workbench.trace()::compareWith,
+                workbench.notices()::reportError);
     }
 
     private DisplayedTrace readAndReplay(Path file) throws IOException {
-        var storedTrace = ItfFile.read(InputFile.TRACE.read(file));
+        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file));
         var modelNameOrPath =
                 storedTrace
-                        .model()
+                        .modelName()
                         .map(name -> ModelPlace.beside(file, name))
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
@@ -248,29 +265,32 @@ public final class TraceFiles {
                                                 + " does not name its model. Open a trace"
                                                 + " saved by Ironwright."));
         var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
-        var instance = loadedModel.model().within(storedTrace.settings(), storedTrace.foundOver());
-        if (!(new ItfReplay(instance).follow(storedTrace.story())
-                instanceof ItfReplay.Answer.Accepted(var trace))) {
+        var instance =
+                loadedModel
+                        .model()
+                        .within(storedTrace.boundSettings(), storedTrace.recordedNetwork());
+        if (!(new ItfReplay(instance).replay(storedTrace.trace())
+                instanceof ItfReplay.ReplayResult.Accepted(var trace))) {
             throw new IllegalArgumentException(
                     ("The model %s cannot replay this trace. Run ./ironwright trace %s"
                                     + " to find the mismatch.")
                             .formatted(modelNameOrPath, file));
         }
         var subject =
-                new Subject(
+                new ConfiguredModel(
                         modelNameOrPath,
                         loadedModel,
                         instance,
                         Plan.DEFAULT,
                         "./ironwright trace " + file);
-        var verdict = storedTrace.verdict().orElse("");
+        var verdictText = storedTrace.recordedVerdict().orElse("");
         return new DisplayedTrace(
                 subject,
                 trace,
-                Ending.of(verdict.split(" ", 2)[0]),
-                verdict.isEmpty() ? String.valueOf(file.getFileName()) : verdict,
+                TraceOutcome.of(verdictText.split(" ", 2)[0]),
+                verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
                 "",
                 Optional.empty(),
-                storedTrace.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
+                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty));
     }
 }

@@ -12,18 +12,18 @@ record ViewCommands(
         List<Command> editCommands,
         List<Command> findCommands,
         List<Command> zoomCommands,
-        Command library,
-        Command theme,
-        Command fullScreen,
-        Command present,
-        Command close) {
+        Command toggleLibrary,
+        Command toggleTheme,
+        Command toggleFullScreen,
+        Command togglePresentation,
+        Command closeWindow) {
     /// The window operations that view commands invoke.
-    interface Panes {
-        void find();
+    interface WindowActions {
+        void findInSource();
 
-        void replace();
+        void replaceInSource();
 
-        void rename();
+        void renameSymbol();
 
         void findStep();
 
@@ -33,68 +33,76 @@ record ViewCommands(
 
         void toggleFullScreen();
 
-        void togglePresenting();
+        void togglePresentationMode();
 
         void closeWindow();
     }
 
-    static ViewCommands of(Panes panes, Appearance appearance) {
-        var library =
+    static ViewCommands of(WindowActions windowActions, Appearance appearance) {
+        var toggleLibrary =
                 new Command(
                         "Show or hide the library",
                         Feather.SIDEBAR,
                         List.of("Shortcut+B"),
-                        panes::toggleLibrary);
-        var theme =
+                        windowActions::toggleLibrary);
+        var toggleTheme =
                 new Command(
                         "Light or dark theme",
                         Feather.MOON,
                         List.of("Shortcut+Shift+L"),
                         appearance::toggleTheme);
-        var present =
+        var togglePresentation =
                 new Command(
                         "Presentation mode",
                         Feather.MONITOR,
                         List.of("Shift+F11"),
-                        panes::togglePresenting);
+                        windowActions::togglePresentationMode);
         var editCommands =
                 List.of(
                         new Command(
                                 "Find in the source",
                                 Feather.SEARCH,
                                 List.of("Shortcut+F"),
-                                panes::find),
+                                windowActions::findInSource),
                         new Command(
                                 "Replace in the source",
                                 Feather.EDIT_2,
                                 List.of("Shortcut+H"),
-                                panes::replace),
-                        new Command("Rename symbol", Feather.EDIT_3, List.of("F2"), panes::rename));
+                                windowActions::replaceInSource),
+                        new Command(
+                                "Rename symbol",
+                                Feather.EDIT_3,
+                                List.of("F2"),
+                                windowActions::renameSymbol));
         var findCommands =
                 List.of(
                         new Command(
                                 "Find a step of the trace",
                                 Feather.HASH,
                                 List.of("Shortcut+G"),
-                                panes::findStep),
+                                windowActions::findStep),
                         new Command(
                                 "Search the library",
                                 Feather.BOOK,
                                 List.of("Shortcut+L"),
-                                panes::searchLibrary));
-        var fullScreen =
+                                windowActions::searchLibrary));
+        var toggleFullScreen =
                 new Command(
-                        "Full screen", Feather.MAXIMIZE, List.of("F11"), panes::toggleFullScreen);
-        var close = new Command("Close the window", Feather.X, List.of(), panes::closeWindow);
+                        "Full screen",
+                        Feather.MAXIMIZE,
+                        List.of("F11"),
+                        windowActions::toggleFullScreen);
+        var closeWindow =
+                new Command("Close the window", Feather.X, List.of(), windowActions::closeWindow);
         return new ViewCommands(
                 editCommands,
                 findCommands,
                 zoomCommands(appearance),
-                library,
-                theme,
-                fullScreen,
-                present,
-                close);
+                toggleLibrary,
+                toggleTheme,
+                toggleFullScreen,
+                togglePresentation,
+                closeWindow);
     }
 
     private static List<Command> zoomCommands(Appearance appearance) {
@@ -117,6 +125,6 @@ record ViewCommands(
                         "Reset zoom",
                         Feather.ROTATE_CCW,
                         List.of("Shortcut+0", "Shortcut+Numpad 0"),
-                        () -> appearance.scale(1)));
+                        () -> appearance.setZoomFactor(1)));
     }
 }

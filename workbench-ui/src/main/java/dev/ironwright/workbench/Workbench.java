@@ -4,7 +4,7 @@ import atlantafx.base.theme.Styles;
 
 import com.google.common.base.Suppliers;
 
-import dev.ironwright.invariants.report.diagram.Exported;
+import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
@@ -20,12 +20,12 @@ import dev.ironwright.workbench.library.LibraryView;
 import dev.ironwright.workbench.library.StartPage;
 import dev.ironwright.workbench.notices.NoticesView;
 import dev.ironwright.workbench.picture.DiagramViews;
-import dev.ironwright.workbench.questions.QuestionsView;
+import dev.ironwright.workbench.questions.ConfirmationDialogView;
 import dev.ironwright.workbench.run.SearchView;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.theme.Appearance;
-import dev.ironwright.workbench.theme.Popups;
+import dev.ironwright.workbench.theme.PopupScaling;
 import dev.ironwright.workbench.trace.TraceView;
 
 import javafx.animation.Animation;
@@ -53,71 +53,75 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The root view of the main window: toolbar, protocol library, status banner and pages.
-public final class Workbench implements ViewCommands.Panes {
+public final class Workbench implements ViewCommands.WindowActions {
 
     private static final double LIBRARY_WIDTH = 260;
     private static final double MIN_WIDTH_FOR_LIBRARY = 1600;
     private static final Duration POLL_INTERVAL = Duration.seconds(1);
 
-    private final WorkbenchViewModel model;
-    private final Commands commands;
-    private final MainMenu menus;
-    private final SourceView source;
-    private final LibraryView library;
-    private final Supplier<TraceView> trace;
-    private final SplitPane columns = new SplitPane();
-    private final BorderPane content = new BorderPane();
+    private final WorkbenchViewModel viewModel;
+    private final WorkbenchCommands commands;
+    private final MainMenu mainMenu;
+    private final SourceView sourceView;
+    private final LibraryView libraryView;
+    private final Supplier<TraceView> traceViewSupplier;
+    private final SplitPane mainSplitPane = new SplitPane();
+    private final BorderPane contentPane = new BorderPane();
     private final StackPane root = new StackPane();
     private final ScaledPane scaledRoot;
-    private final BooleanProperty presenting;
-    private final TextSelection selection = new TextSelection();
-    private boolean libraryAutoHidden;
+    private final BooleanProperty isPresenting;
+    private final TextSelection textSelection = new TextSelection();
+    private boolean isLibraryAutoHidden;
 
-    public Workbench(WorkbenchViewModel model, Choosers choosers, Appearance appearance) {
-        this.model = model;
-        presenting = model.explore().presentingProperty();
+    public Workbench(WorkbenchViewModel viewModel, FileChoosers choosers, Appearance appearance) {
+        this.viewModel = viewModel;
+        isPresenting = viewModel.explore().presentationModeProperty();
         commands =
-                new Commands(
-                        Commands.Files.of(model, choosers),
-                        Commands.Runs.of(model, choosers),
-                        ModelCommands.of(model, choosers),
-                        Commands.Pages.of(model),
-                        Commands.Navigation.of(model),
+                new WorkbenchCommands(
+                        WorkbenchCommands.FileCommands.of(viewModel, choosers),
+                        WorkbenchCommands.RunCommands.of(viewModel, choosers),
+                        ModelCommands.of(viewModel, choosers),
+                        WorkbenchCommands.PageCommands.of(viewModel),
+                        WorkbenchCommands.NavigationCommands.of(viewModel),
                         ViewCommands.of(this, appearance));
-        menus = new MainMenu(commands);
-        source =
+        mainMenu = new MainMenu(commands);
+        sourceView =
                 new SourceView(
-                        model.source(),
-                        commands.files().saveCopy()::run,
-                        () -> model.saveActions().saveEditorVersion(choosers));
-        library =
+                        viewModel.source(),
+                        commands.fileCommands().saveCopy()::run,
+                        () -> viewModel.saveActions().saveEditorVersion(choosers));
+        libraryView =
                 new LibraryView(
-                        model.library(),
-                        model.source().modelNameOrPathProperty(),
-                        model::open,
-                        commands.files().open().iconButton(),
-                        commands.files().openFolder().iconButton());
-        library.setMinWidth(180);
-        trace = Suppliers.memoize(() -> tracePage(appearance, choosers));
-        columns.getItems().setAll(library, createCenterPane(appearance, choosers));
-        columns.getStyleClass().add("columns");
-        Panes.setFirstItemWidth(columns, library, LIBRARY_WIDTH);
+                        viewModel.library(),
+                        viewModel.source().modelNameOrPathProperty(),
+                        viewModel::open,
+                        commands.fileCommands().openFile().createIconButton(),
+                        commands.fileCommands().openFolder().createIconButton());
+        libraryView.setMinWidth(180);
+        traceViewSupplier = Suppliers.memoize(() -> createTracePage(appearance, choosers));
+        mainSplitPane.getItems().setAll(libraryView, createCenterPane(appearance, choosers));
+        mainSplitPane.getStyleClass().add("columns");
+        Panes.setFirstItemWidth(mainSplitPane, libraryView, LIBRARY_WIDTH);
         root.getStyleClass().add("workbench");
-        var bar = new Toolbar(model, commands, menus, appearance);
-        content.setTop(bar);
-        presenting.subscribe(value -> Panes.show(bar, !value));
-        var notices = new NoticesView(model.notices());
-        StackPane.setAlignment(notices, Pos.BOTTOM_CENTER);
-        content.setCenter(new StackPane(columns, notices));
+        var toolbar = new Toolbar(viewModel, commands, mainMenu, appearance);
+        contentPane.setTop(toolbar);
+        isPresenting.subscribe(presentationOn -> Panes.setShown(toolbar, !presentationOn));
+        var noticesView = new NoticesView(viewModel.notices());
+        StackPane.setAlignment(noticesView, Pos.BOTTOM_CENTER);
+        contentPane.setCenter(new StackPane(mainSplitPane, noticesView));
         root.getChildren()
-                .setAll(content, new QuestionsView(model.questions(), content), selection);
-        scaledRoot = new ScaledPane(root, appearance.scaleProperty(), appearance::scale);
-        appearance.style(scaledRoot);
-        model.library().load();
+                .setAll(
+                        contentPane,
+                        new ConfirmationDialogView(viewModel.questions(), contentPane),
+                        textSelection);
+        scaledRoot =
+                new ScaledPane(root, appearance.zoomFactorProperty(), appearance::setZoomFactor);
+        appearance.applyStyleSheets(scaledRoot);
+        viewModel.library().loadProtocols();
     }
 
-    private Consumer<Exported<?>> drawingSaver(Choosers choosers) {
-        return drawing -> model.drawings().save(drawing, choosers);
+    private Consumer<ExportableContent<?>> drawingSaver(FileChoosers choosers) {
+        return drawing -> viewModel.diagramExporter().save(drawing, choosers);
     }
 
     public Parent root() {
@@ -125,27 +129,29 @@ public final class Workbench implements ViewCommands.Panes {
     }
 
     /// Installs shortcuts, file dropping and polling for external changes.
-    public void install(Scene scene) {
-        menus.install(scene);
-        selection.install(scene);
-        DroppedFiles.open(scene, model::open);
+    public void installOnScene(Scene scene) {
+        mainMenu.installShortcuts(scene);
+        textSelection.install(scene);
+        DroppedFiles.installDropHandler(scene, viewModel::open);
         scene.windowProperty()
                 .subscribe(window -> {
                     if (window != null) {
-                        Popups.scale(window, scaledRoot.factorProperty());
+                        PopupScaling.scalePopupsOf(window, scaledRoot.effectiveScaleProperty());
                     }
                 });
-        var poller = new Timeline(new KeyFrame(POLL_INTERVAL, _ -> model.saveActions().poll()));
-        poller.setCycleCount(Animation.INDEFINITE);
+        var pollTimeline =
+                new Timeline(
+                        new KeyFrame(POLL_INTERVAL, _ -> viewModel.saveActions().pollAndBackUp()));
+        pollTimeline.setCycleCount(Animation.INDEFINITE);
         scene.windowProperty()
                 .flatMap(Window::showingProperty)
                 .orElse(false)
-                .subscribe(visible -> {
-                    if (visible) {
-                        model.saveActions().offerRecovery();
-                        poller.play();
+                .subscribe(isWindowShowing -> {
+                    if (isWindowShowing) {
+                        viewModel.saveActions().offerRecovery();
+                        pollTimeline.play();
                     } else {
-                        poller.stop();
+                        pollTimeline.stop();
                     }
                 });
     }
@@ -156,8 +162,9 @@ public final class Workbench implements ViewCommands.Panes {
     public void confirmOnClose(Stage stage, Runnable beforeClose) {
         stage.setOnCloseRequest(event -> {
             event.consume();
-            model.saveActions()
-                    .close(() -> {
+            viewModel
+                    .saveActions()
+                    .confirmClose(() -> {
                         beforeClose.run();
                         stage.close();
                     });
@@ -181,257 +188,275 @@ public final class Workbench implements ViewCommands.Panes {
 
     /// Toggles presentation mode, which hides the toolbars and lists.
     @Override
-    public void togglePresenting() {
-        presenting.set(!presenting.get());
-        if (presenting.get()) {
-            if (columns.getItems().contains(library)) {
+    public void togglePresentationMode() {
+        isPresenting.set(!isPresenting.get());
+        if (isPresenting.get()) {
+            if (mainSplitPane.getItems().contains(libraryView)) {
                 toggleLibrary();
             }
-            model.manualExploration().startPresentation();
+            viewModel.manualExploration().startPresentation();
         }
     }
 
     @Override
     public void searchLibrary() {
-        if (!columns.getItems().contains(library)) {
+        if (!mainSplitPane.getItems().contains(libraryView)) {
             toggleLibrary();
         }
-        library.focusSearch();
+        libraryView.focusSearch();
     }
 
     @Override
-    public void find() {
-        model.pageProperty().set(Page.MODEL);
-        source.find();
+    public void findInSource() {
+        viewModel.pageProperty().set(Page.MODEL);
+        sourceView.openFindBar();
     }
 
     @Override
-    public void replace() {
-        model.pageProperty().set(Page.MODEL);
-        source.replace();
+    public void replaceInSource() {
+        viewModel.pageProperty().set(Page.MODEL);
+        sourceView.openReplaceBar();
     }
 
     @Override
-    public void rename() {
-        if (model.pageProperty().get() == Page.MODEL) {
-            source.rename();
+    public void renameSymbol() {
+        if (viewModel.pageProperty().get() == Page.MODEL) {
+            sourceView.openRenameBar();
         }
     }
 
     @Override
     public void findStep() {
-        model.pageProperty().set(Page.TRACE);
-        trace.get().find();
+        viewModel.pageProperty().set(Page.TRACE);
+        traceViewSupplier.get().focusStepSearch();
     }
 
     /// Hides the model library sidebar if the window is narrow and the page needs its full
     /// width. Shows the sidebar again on the Start and Model pages.
     private void autoHideLibrary(Page page) {
-        var visible = columns.getItems().contains(library);
+        var isLibraryVisible = mainSplitPane.getItems().contains(libraryView);
         if ((page == Page.TRACE
                         || page == Page.EXPLORE
                         || page == Page.CLAIMS
                         || page == Page.CLUSTER)
-                && visible
-                && columns.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
-            libraryAutoHidden = true;
+                && isLibraryVisible
+                && mainSplitPane.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
+            isLibraryAutoHidden = true;
             toggleLibrary();
-        } else if ((page == Page.START || page == Page.MODEL) && libraryAutoHidden && !visible) {
+        } else if ((page == Page.START || page == Page.MODEL)
+                && isLibraryAutoHidden
+                && !isLibraryVisible) {
             toggleLibrary();
         }
     }
 
     @Override
     public void toggleLibrary() {
-        if (columns.getItems().contains(library)) {
-            columns.getItems().remove(library);
+        if (mainSplitPane.getItems().contains(libraryView)) {
+            mainSplitPane.getItems().remove(libraryView);
         } else {
-            libraryAutoHidden = false;
-            columns.getItems().addFirst(library);
-            Panes.setFirstItemWidth(columns, library, LIBRARY_WIDTH);
+            isLibraryAutoHidden = false;
+            mainSplitPane.getItems().addFirst(libraryView);
+            Panes.setFirstItemWidth(mainSplitPane, libraryView, LIBRARY_WIDTH);
         }
     }
 
-    private Node createCenterPane(Appearance appearance, Choosers choosers) {
-        var explorePage = Suppliers.memoize(() -> explorePage(appearance, choosers));
-        var search = Suppliers.memoize(() -> searchPage(appearance, choosers));
-        var claims = Suppliers.memoize(this::claimsPage);
-        var cluster = Suppliers.memoize(() -> clusterPage(appearance));
-        var start = startPage();
-        var editor = modelPage();
-        var pages = new StackPane();
-        model.pageProperty()
-                .subscribe(value -> {
-                    show(
-                            pages,
-                            switch (value) {
-                                case START -> start;
-                                case MODEL -> editor;
-                                case SEARCH -> search.get();
-                                case TRACE -> trace.get();
+    private Node createCenterPane(Appearance appearance, FileChoosers choosers) {
+        var explorePage = Suppliers.memoize(() -> createExplorePage(appearance, choosers));
+        var searchPage = Suppliers.memoize(() -> createSearchPage(appearance, choosers));
+        var claimsPage = Suppliers.memoize(this::createClaimsPage);
+        var clusterPage = Suppliers.memoize(() -> createClusterPage(appearance));
+        var startPage = createStartPage();
+        var modelPage = createModelPage();
+        var pageStack = new StackPane();
+        viewModel
+                .pageProperty()
+                .subscribe(currentPage -> {
+                    showPage(
+                            pageStack,
+                            switch (currentPage) {
+                                case START -> startPage;
+                                case MODEL -> modelPage;
+                                case SEARCH -> searchPage.get();
+                                case TRACE -> traceViewSupplier.get();
                                 case EXPLORE -> explorePage.get();
-                                case CLAIMS -> claims.get();
-                                case CLUSTER -> cluster.get();
+                                case CLAIMS -> claimsPage.get();
+                                case CLUSTER -> clusterPage.get();
                             });
-                    autoHideLibrary(value);
-                    switch (value) {
-                        case TRACE -> trace.get().focus();
+                    autoHideLibrary(currentPage);
+                    switch (currentPage) {
+                        case TRACE -> traceViewSupplier.get().focusStepList();
                         case EXPLORE -> {
-                            model.manualExploration().beginIfNeeded();
-                            explorePage.get().focus();
+                            viewModel.manualExploration().beginIfNeeded();
+                            explorePage.get().takeFocus();
                         }
-                        case CLAIMS -> claims.get().focus();
-                        case SEARCH -> search.get().focus();
+                        case CLAIMS -> claimsPage.get().focus();
+                        case SEARCH -> searchPage.get().takeFocus();
                         case START, MODEL, CLUSTER -> {}
                     }
                 });
-        VBox.setVgrow(pages, Priority.ALWAYS);
-        var banner = new WorkbenchBanner(model, source).view();
+        VBox.setVgrow(pageStack, Priority.ALWAYS);
+        var banner = new WorkbenchBanner(viewModel, sourceView).createView();
         // Explore and Cluster have their own status areas, and the start page needs none.
-        Runnable update =
+        Runnable updateBannerVisibility =
                 () -> {
-                    var page = model.pageProperty().get();
-                    var hasOwnStatus =
+                    var page = viewModel.pageProperty().get();
+                    var pageHasOwnStatus =
                             page == Page.START || page == Page.EXPLORE || page == Page.CLUSTER;
-                    Panes.show(banner, !hasOwnStatus && !presenting.get());
+                    Panes.setShown(banner, !pageHasOwnStatus && !isPresenting.get());
                 };
-        model.pageProperty().subscribe(update);
-        presenting.subscribe(update);
-        update.run();
-        var centerPane = new VBox(banner, pages);
+        viewModel.pageProperty().subscribe(updateBannerVisibility);
+        isPresenting.subscribe(updateBannerVisibility);
+        updateBannerVisibility.run();
+        var centerPane = new VBox(banner, pageStack);
         centerPane.getStyleClass().add("middle");
         return centerPane;
     }
 
     /// Shows one page and hides the others. Pages are added on first use, to speed up startup.
-    private static void show(StackPane pages, Node page) {
-        if (!pages.getChildren().contains(page)) {
-            pages.getChildren().add(page);
+    private static void showPage(StackPane pageStack, Node page) {
+        if (!pageStack.getChildren().contains(page)) {
+            pageStack.getChildren().add(page);
             // Creates the split panes' children, so that they can take the focus.
             page.applyCss();
         }
-        pages.getChildren().forEach(each -> Panes.show(each, each.equals(page)));
+        pageStack.getChildren().forEach(child -> Panes.setShown(child, child.equals(page)));
     }
 
-    private StartPage startPage() {
-        var files = commands.files();
-        var newProtocolButton = files.newProtocol().button();
+    private StartPage createStartPage() {
+        var fileCommands = commands.fileCommands();
+        var newProtocolButton = fileCommands.newProtocol().createButton();
         newProtocolButton.setId("start-new");
-        var openButton = files.open().button();
+        var openButton = fileCommands.openFile().createButton();
         openButton.setId("start-open");
-        var manualButton = commands.modelCommands().manual().button();
+        var manualButton = commands.modelCommands().openManual().createButton();
         return new StartPage(
-                List.of(newProtocolButton, openButton, files.openFolder().button(), manualButton),
+                List.of(
+                        newProtocolButton,
+                        openButton,
+                        fileCommands.openFolder().createButton(),
+                        manualButton),
                 modelNameOrPath ->
-                        model.saveActions()
+                        viewModel
+                                .saveActions()
                                 .confirmDiscardingEdits(() -> exploreExample(modelNameOrPath)),
-                model::open);
+                viewModel::open);
     }
 
     /// Opens a model on the Explore page, and hides the model library sidebar to make room.
     private void exploreExample(String modelNameOrPath) {
-        model.show(modelNameOrPath);
-        model.pageProperty().set(Page.EXPLORE);
-        if (columns.getItems().contains(library)) {
-            libraryAutoHidden = true;
+        viewModel.openWithoutPrompt(modelNameOrPath);
+        viewModel.pageProperty().set(Page.EXPLORE);
+        if (mainSplitPane.getItems().contains(libraryView)) {
+            isLibraryAutoHidden = true;
             toggleLibrary();
         }
     }
 
-    private TraceView tracePage(Appearance appearance, Choosers choosers) {
+    private TraceView createTracePage(Appearance appearance, FileChoosers choosers) {
         return new TraceView(
-                model.trace(),
+                viewModel.trace(),
                 appearance.palette(),
-                commands.files().compareStored(),
-                DiagramViews.of(model.diagrams(), appearance.palette(), drawingSaver(choosers)),
-                SearchTabs.atomicStepsTab(model, commands),
-                commands.files().saveTrace(),
-                commands.navigation().exploreFromHere(),
-                commands.navigation().searchFromHere(),
-                commands.views().present());
+                commands.fileCommands().compareWithStoredTrace(),
+                DiagramViews.createDiagrams(
+                        viewModel.diagrams(), appearance.palette(), drawingSaver(choosers)),
+                SearchTabs.atomicStepsTab(viewModel, commands),
+                commands.fileCommands().saveTrace(),
+                commands.navigationCommands().exploreFromHere(),
+                commands.navigationCommands().searchFromHere(),
+                commands.viewCommands().togglePresentation());
     }
 
-    private ExploreView explorePage(Appearance appearance, Choosers choosers) {
+    private ExploreView createExplorePage(Appearance appearance, FileChoosers choosers) {
         return new ExploreView(
-                model.explore(),
+                viewModel.explore(),
                 appearance.palette(),
                 choosers,
-                model.library().protocolsProperty(),
+                viewModel.library().protocolsProperty(),
                 new ExploreContext(
-                        model.manualExploration().isOutdated(),
-                        model.manualExploration()::begin,
-                        model.manualExploration()::replay,
-                        commands.navigation().searchFromHere(),
-                        DiagramViews.of(
-                                model.explore().diagrams(),
+                        viewModel.manualExploration().isOutdated(),
+                        viewModel.manualExploration()::beginExploration,
+                        viewModel.manualExploration()::replayOnEditedModel,
+                        commands.navigationCommands().searchFromHere(),
+                        DiagramViews.createDiagrams(
+                                viewModel.explore().diagrams(),
                                 appearance.palette(),
                                 drawingSaver(choosers))));
     }
 
-    private SearchView searchPage(Appearance appearance, Choosers choosers) {
-        var tabs = SearchTabs.of(model, commands, source, drawingSaver(choosers));
-        var page = new SearchView(model.run(), appearance.palette(), tabs);
-        model.analyses()
-                .mutation()
+    private SearchView createSearchPage(Appearance appearance, FileChoosers choosers) {
+        var tabs =
+                SearchTabs.createAnalysisTabs(
+                        viewModel, commands, sourceView, drawingSaver(choosers));
+        var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
+        viewModel
+                .analyses()
+                .mutationTesting()
                 .isBusy()
-                .subscribe(working -> {
-                    if (working) {
+                .subscribe(isBusy -> {
+                    if (isBusy) {
                         page.collapseChart();
                     }
                 });
         return page;
     }
 
-    private ClaimsPage claimsPage() {
-        var induction =
+    private ClaimsPage createClaimsPage() {
+        var inductionView =
                 new InductionView(
-                        model.claims().induction(),
-                        model.claimActions()::checkInduction,
-                        model::openTrace);
-        var claimActions = model.claimActions();
-        var lemmas =
+                        viewModel.claims().induction(),
+                        viewModel.claimActions()::checkInduction,
+                        viewModel::openTrace);
+        var claimActions = viewModel.claimActions();
+        var inferenceView =
                 new InferenceView(
-                        model.claims().inference(),
+                        viewModel.claims().inference(),
                         claimActions::inferLemmas,
                         claimActions::insertLemmas,
-                        claimActions.sourceEditable(),
-                        model::openTrace);
-        var checkOne = commands.runs().checkOne().button();
-        checkOne.setId("check-claim");
-        var checkAll = commands.runs().checkAll().button();
-        checkAll.setId("check-claims");
+                        claimActions.isSourceEditable(),
+                        viewModel::openTrace);
+        var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
+        checkSelectedButton.setId("check-claim");
+        var checkAllButton = commands.runCommands().checkAllClaims().createButton();
+        checkAllButton.setId("check-claims");
         return new ClaimsPage(
-                model.claims(), model::openTrace, induction, lemmas, checkOne, checkAll);
+                viewModel.claims(),
+                viewModel::openTrace,
+                inductionView,
+                inferenceView,
+                checkSelectedButton,
+                checkAllButton);
     }
 
-    private ClusterView clusterPage(Appearance appearance) {
-        var start = commands.runs().startCluster().button();
-        start.setId("start-cluster");
-        start.getStyleClass().add(Styles.ACCENT);
-        var followLogsButton = commands.runs().followLogs().button();
+    private ClusterView createClusterPage(Appearance appearance) {
+        var startButton = commands.runCommands().startCluster().createButton();
+        startButton.setId("start-cluster");
+        startButton.getStyleClass().add(Styles.ACCENT);
+        var followLogsButton = commands.runCommands().followLogs().createButton();
         followLogsButton.setId("follow-logs");
-        var stopButton = commands.runs().stopCluster().button();
+        var stopButton = commands.runCommands().stopCluster().createButton();
         stopButton.setId("end-cluster");
         return new ClusterView(
-                model.cluster(),
+                viewModel.cluster(),
                 appearance.palette(),
-                commands.navigation().exploreFromHere(),
-                model::openTrace,
-                start,
+                commands.navigationCommands().exploreFromHere(),
+                viewModel::openTrace,
+                startButton,
                 followLogsButton,
                 stopButton);
     }
 
-    private SplitPane modelPage() {
-        var form = new BoundsView(model.form(), model.disabledReason(), runButton());
-        form.setMinWidth(270);
-        var page = new SplitPane(source, form);
-        Panes.setLastItemWidth(page, form, 310);
+    private SplitPane createModelPage() {
+        var boundsView =
+                new BoundsView(viewModel.form(), viewModel.runDisabledReason(), runButton());
+        boundsView.setMinWidth(270);
+        var page = new SplitPane(sourceView, boundsView);
+        Panes.setLastItemWidth(page, boundsView, 310);
         return page;
     }
 
     private Button runButton() {
-        var button = commands.runs().start().button();
+        var button = commands.runCommands().startSearch().createButton();
         button.getStyleClass().add(Styles.ACCENT);
         button.setId("run");
         return button;

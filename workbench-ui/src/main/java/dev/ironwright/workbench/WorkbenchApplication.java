@@ -5,11 +5,11 @@ import com.google.common.primitives.Doubles;
 
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.notices.NoticesViewModel;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.AppIcon;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.Fonts;
@@ -36,14 +36,14 @@ import java.util.concurrent.Executors;
 public final class WorkbenchApplication extends Application {
 
     /// A system property that makes the window exit once drawn, for JVM training runs.
-    private static final String EXIT_AFTER_DRAWING = "ironwright.closes";
+    private static final String EXIT_AFTER_DRAW_PROPERTY = "ironwright.closes";
 
-    private static final String THEME = "theme";
-    private static final String SCALE = "scale";
-    private static final String HUNT = "hunt";
+    private static final String THEME_KEY = "theme";
+    private static final String SCALE_KEY = "scale";
+    private static final String BUG_HUNT_OPTION = "hunt";
 
     private final NoticesViewModel notices = new NoticesViewModel();
-    private final ExecutorService pool =
+    private final ExecutorService backgroundExecutor =
             Executors.newCachedThreadPool(task -> {
                 var thread = new Thread(task, "workbench");
                 thread.setDaemon(true);
@@ -53,104 +53,119 @@ public final class WorkbenchApplication extends Application {
     @Override
     public void start(Stage stage) {
         Thread.setDefaultUncaughtExceptionHandler(
-                (_, thrown) -> Platform.runLater(() -> notices.reportError(thrown)));
-        Fonts.load();
-        var settings = settings();
-        var appearance = new Appearance(Theme.of(settings.get(THEME).orElse("")));
-        appearance.themeProperty().subscribe(now -> settings.put(THEME, now.label()));
-        settings.get(SCALE).map(Doubles::tryParse).ifPresent(appearance::scale);
+                (_, throwable) -> Platform.runLater(() -> notices.reportError(throwable)));
+        Fonts.loadBundledFonts();
+        var settings = loadSettings();
+        var appearance = new Appearance(Theme.fromSettingsName(settings.get(THEME_KEY).orElse("")));
         appearance
-                .scaleProperty()
-                .subscribe(now -> settings.put(SCALE, String.valueOf(now.doubleValue())));
-        var threads = new Threads(pool, Platform::runLater, notices::reportError);
-        var model = new WorkbenchViewModel(Services.real(classPath()), settings, threads, notices);
-        var choosers = new WindowChoosers(stage, getHostServices()::showDocument);
-        var workbench = new Workbench(model, choosers, appearance);
+                .themeProperty()
+                .subscribe(newValue -> settings.put(THEME_KEY, newValue.settingsName()));
+        settings.get(SCALE_KEY).map(Doubles::tryParse).ifPresent(appearance::setZoomFactor);
+        appearance
+                .zoomFactorProperty()
+                .subscribe(newValue ->
+                        settings.put(SCALE_KEY, String.valueOf(newValue.doubleValue())));
+        var threads = new Threads(backgroundExecutor, Platform::runLater, notices::reportError);
+        var viewModel =
+                new WorkbenchViewModel(
+                        BackendServices.production(classPath()), settings, threads, notices);
+        var choosers = new PlatformChoosers(stage, getHostServices()::showDocument);
+        var workbench = new Workbench(viewModel, choosers, appearance);
         var scene = new Scene(workbench.root());
-        workbench.install(scene);
+        workbench.installOnScene(scene);
         stage.setScene(scene);
-        bindTitle(stage, model);
+        bindTitle(stage, viewModel);
         new WindowBounds(settings).restore(stage);
         workbench.confirmOnClose(
                 stage,
                 () -> {
                     new WindowBounds(settings).save(stage);
-                    model.run().stop();
-                    model.cluster().close();
+                    viewModel.searchRun().stopSearch();
+                    viewModel.cluster().close();
                 });
         stage.show();
         var root = workbench.root();
         // Defer the remaining work until after the first frame.
-        Panes.afterLayout(
-                root, () -> Panes.afterLayout(root, () -> afterFirstFrame(stage, model, settings)));
+        Panes.runAfterLayout(
+                root,
+                () ->
+                        Panes.runAfterLayout(
+                                root, () -> afterFirstFrame(stage, viewModel, settings)));
     }
 
     private List<Path> classPath() {
-        var value =
+        var classPathText =
                 getParameters() == null
                         ? ""
                         : getParameters().getNamed().getOrDefault("class-path", "");
         return Splitter.on(File.pathSeparatorChar)
                 .omitEmptyStrings()
-                .splitToStream(value)
+                .splitToStream(classPathText)
                 .map(Path::of)
                 .toList();
     }
 
-    private void afterFirstFrame(Stage stage, WorkbenchViewModel model, Settings settings) {
-        var now = Instant.now();
-        stage.getIcons().setAll(AppIcon.images());
-        if (Boolean.getBoolean(EXIT_AFTER_DRAWING)) {
-            exitWhenLibraryIsLoaded(stage.getScene().getRoot(), model, now);
+    private void afterFirstFrame(Stage stage, WorkbenchViewModel viewModel, Settings settings) {
+        var drawnAt = Instant.now();
+        stage.getIcons().setAll(AppIcon.imagesInAllSizes());
+        if (Boolean.getBoolean(EXIT_AFTER_DRAW_PROPERTY)) {
+            exitWhenLibraryIsLoaded(stage.getScene().getRoot(), viewModel, drawnAt);
         } else {
-            open(model, settings);
+            openInitialModel(viewModel, settings);
         }
     }
 
     /// Waits until the list of built-in models has loaded, prints the startup time and exits.
-    private static void exitWhenLibraryIsLoaded(Node root, WorkbenchViewModel model, Instant now) {
-        if (model.library().loadingProperty().get()) {
-            Panes.afterLayout(root, () -> exitWhenLibraryIsLoaded(root, model, Instant.now()));
+    private static void exitWhenLibraryIsLoaded(
+            Node root, WorkbenchViewModel viewModel, Instant drawnAt) {
+        if (viewModel.library().loadingProperty().get()) {
+            Panes.runAfterLayout(
+                    root, () -> exitWhenLibraryIsLoaded(root, viewModel, Instant.now()));
             return;
         }
         ProcessHandle.current()
                 .info()
                 .startInstant()
-                .map(startTime -> Duration.between(startTime, now).toMillis())
-                .ifPresent(millis -> System.err.println("Drawn after " + millis + " ms."));
+                .map(startTime -> Duration.between(startTime, drawnAt).toMillis())
+                .ifPresent(startupMillis ->
+                        System.err.println("Drawn after " + startupMillis + " ms."));
         Platform.exit();
     }
 
-    private void open(WorkbenchViewModel model, Settings settings) {
+    private void openInitialModel(WorkbenchViewModel viewModel, Settings settings) {
         var arguments = getParameters().getUnnamed();
-        if (getParameters().getNamed().containsKey(HUNT)) {
-            model.explore().bugHuntProperty().set(true);
-            onceReady(model.source().stateProperty(), () -> model.setBugHunt(true));
+        if (getParameters().getNamed().containsKey(BUG_HUNT_OPTION)) {
+            viewModel.explore().bugHuntModeProperty().set(true);
+            runWhenModelReady(
+                    viewModel.source().compilationStateProperty(),
+                    () -> viewModel.setBugHunt(true));
         }
         if (arguments.size() > 1) {
-            var logs = Path.of(arguments.get(1)).toAbsolutePath();
-            onceReady(model.source().stateProperty(), () -> model.runActions().followLogs(logs));
+            var logFolder = Path.of(arguments.get(1)).toAbsolutePath();
+            runWhenModelReady(
+                    viewModel.source().compilationStateProperty(),
+                    () -> viewModel.runActions().followLogs(logFolder));
         }
-        var last = new LastSession(settings);
+        var lastSession = new LastSession(settings);
         if (arguments.isEmpty()) {
-            last.reopen(model);
+            lastSession.reopen(viewModel);
         } else {
-            model.open(LastSession.toAbsolutePath(arguments.getFirst()));
+            viewModel.open(LastSession.toAbsolutePath(arguments.getFirst()));
         }
-        last.persistChanges(model);
+        lastSession.persistChanges(viewModel);
     }
 
     /// Runs the callback once, the next time that a model compiles successfully.
-    static void onceReady(ObservableValue<ModelState> state, Runnable callback) {
-        state.addListener(
+    static void runWhenModelReady(ObservableValue<CompilationState> modelState, Runnable callback) {
+        modelState.addListener(
                 new ChangeListener<>() {
                     @Override
                     public void changed(
-                            ObservableValue<? extends ModelState> source,
-                            ModelState before,
-                            ModelState now) {
-                        if (now.ready().isPresent()) {
-                            state.removeListener(this);
+                            ObservableValue<? extends CompilationState> observable,
+                            CompilationState oldState,
+                            CompilationState newState) {
+                        if (newState.compiledModel().isPresent()) {
+                            modelState.removeListener(this);
                             Platform.runLater(callback);
                         }
                     }
@@ -159,30 +174,32 @@ public final class WorkbenchApplication extends Application {
 
     @Override
     public void stop() {
-        pool.shutdownNow();
+        backgroundExecutor.shutdownNow();
     }
 
-    private Settings settings() {
-        var file =
+    private Settings loadSettings() {
+        var settingsFile =
                 FileSettings.defaultLocation(
                         System.getenv(),
                         Path.of(System.getProperty("user.home", ".")),
                         System.getProperty("os.name", ""));
-        return new FileSettings(file, notices::inform);
+        return new FileSettings(settingsFile, notices::showInformation);
     }
 
-    private static void bindTitle(Stage stage, WorkbenchViewModel model) {
-        var name = model.title();
-        Runnable update =
+    private static void bindTitle(Stage stage, WorkbenchViewModel viewModel) {
+        var modelTitle = viewModel.modelTitle();
+        Runnable updateTitle =
                 () ->
                         stage.setTitle(
-                                name.get().isEmpty()
+                                modelTitle.get().isEmpty()
                                         ? "Ironwright"
-                                        : (model.source().dirtyProperty().get() ? "● " : "")
-                                                + name.get()
+                                        : (viewModel.source().hasUnsavedChangesProperty().get()
+                                                        ? "● "
+                                                        : "")
+                                                + modelTitle.get()
                                                 + " – Ironwright");
-        name.subscribe(update);
-        model.source().dirtyProperty().subscribe(update);
-        update.run();
+        modelTitle.subscribe(updateTitle);
+        viewModel.source().hasUnsavedChangesProperty().subscribe(updateTitle);
+        updateTitle.run();
     }
 }

@@ -14,34 +14,40 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import java.util.Optional;
 
 /// Builds the verdict banner, with links to the trace and to the source of a model error.
-record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
+record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
 
-    BannerView view() {
+    BannerView createView() {
         var bannerModel =
                 new BannerViewModel(
-                        model.run(), model.title(), model.disabledReason(), model.pageBanner());
-        var trace = Buttons.link("Show the trace", () -> model.pageProperty().set(Page.TRACE));
-        var sourceLink = Buttons.link("Show in the source", this::showErrorInSource);
-        Runnable update =
+                        workbench.searchRun(),
+                        workbench.modelTitle(),
+                        workbench.runDisabledReason(),
+                        workbench.pageBanner());
+        var traceLink =
+                Buttons.linkButton(
+                        "Show the trace", () -> workbench.pageProperty().set(Page.TRACE));
+        var sourceLink = Buttons.linkButton("Show in the source", this::showErrorInSource);
+        Runnable updateTraceLink =
                 () -> {
-                    var displayedTrace = model.trace().displayedTraceProperty().get();
-                    var onOtherPage = model.pageProperty().get() != Page.TRACE;
-                    Panes.show(trace, displayedTrace.isPresent() && onOtherPage);
-                    trace.setText(traceLinkText(displayedTrace));
+                    var displayedTrace = workbench.trace().displayedTraceProperty().get();
+                    var isOffTracePage = workbench.pageProperty().get() != Page.TRACE;
+                    Panes.setShown(traceLink, displayedTrace.isPresent() && isOffTracePage);
+                    traceLink.setText(traceLinkText(displayedTrace));
                 };
-        model.trace().displayedTraceProperty().subscribe(update);
-        model.pageProperty().subscribe(update);
-        update.run();
-        model.run()
+        workbench.trace().displayedTraceProperty().subscribe(updateTraceLink);
+        workbench.pageProperty().subscribe(updateTraceLink);
+        updateTraceLink.run();
+        workbench
+                .searchRun()
                 .stateProperty()
-                .subscribe(state -> Panes.show(sourceLink, hasModelError(state)));
-        return new BannerView(bannerModel, sourceLink, trace);
+                .subscribe(runState -> Panes.setShown(sourceLink, hasModelError(runState)));
+        return new BannerView(bannerModel, sourceLink, traceLink);
     }
 
     private static String traceLinkText(Optional<DisplayedTrace> displayedTrace) {
         return switch (displayedTrace
-                .map(DisplayedTrace::ending)
-                .orElse(DisplayedTrace.Ending.VIOLATED)) {
+                .map(DisplayedTrace::outcome)
+                .orElse(DisplayedTrace.TraceOutcome.VIOLATED)) {
             case REACHED -> "Show the goal traces";
             case CLOSEST_TO_GOAL -> "Show the closest trace";
             case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, MODEL_ERROR ->
@@ -49,20 +55,21 @@ record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
         };
     }
 
-    private static boolean hasModelError(RunState state) {
-        return state instanceof RunState.Finished(_, Report report, _)
+    private static boolean hasModelError(RunState runState) {
+        return runState instanceof RunState.Finished(_, Report report, _)
                 && report.verdict() instanceof Verdict.Failed;
     }
 
     private void showErrorInSource() {
-        if (model.run().stateProperty().get()
+        if (workbench.searchRun().stateProperty().get()
                         instanceof RunState.Finished(var subject, var report, _)
                 && report.verdict() instanceof Verdict.Failed(var error, _)) {
-            model.pageProperty().set(Page.MODEL);
-            subject.model()
+            workbench.pageProperty().set(Page.MODEL);
+            subject.loadedModel()
                     .sources()
                     .locate(error.site())
-                    .ifPresent(span -> source.jump(span.file().name(), span.firstLine(), 1));
+                    .ifPresent(sourceSpan ->
+                            sourceView.jumpTo(sourceSpan.file().name(), sourceSpan.firstLine(), 1));
         }
     }
 }

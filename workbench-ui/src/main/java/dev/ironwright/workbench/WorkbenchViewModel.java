@@ -3,27 +3,27 @@ package dev.ironwright.workbench;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.workbench.bounds.FormViewModel;
+import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
-import dev.ironwright.workbench.explore.ExplorationUpdate;
+import dev.ironwright.workbench.explore.ExplorationReplayer;
 import dev.ironwright.workbench.explore.ExploreViewModel;
-import dev.ironwright.workbench.files.Outputs;
+import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
-import dev.ironwright.workbench.questions.QuestionsViewModel;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.run.Banner;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Analyses;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.source.ModelState;
-import dev.ironwright.workbench.source.Recovery;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.SourceViewModel;
+import dev.ironwright.workbench.source.UnsavedEditBackups;
 import dev.ironwright.workbench.source.UnsavedEdits;
 import dev.ironwright.workbench.trace.TraceViewModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -57,92 +57,99 @@ public final class WorkbenchViewModel {
 
     private final LibraryViewModel library;
     private final SourceViewModel source;
-    private final FormViewModel form;
-    private final RunViewModel run;
+    private final SearchFormViewModel form;
+    private final RunViewModel searchRun;
     private final TraceViewModel trace;
     private final ExecutionDiagrams diagrams;
     private final ExploreViewModel explore;
     private final ClaimsPageViewModel claims;
     private final ClusterViewModel cluster;
     private final NoticesViewModel notices;
-    private final ObjectProperty<Page> page = new SimpleObjectProperty<>(Page.START);
-    private final StringBinding title;
-    private final StringBinding disabledReason;
+    private final ObjectProperty<Page> currentPage = new SimpleObjectProperty<>(Page.START);
+    private final StringBinding modelTitle;
+    private final StringBinding runDisabledReason;
     private final ManualExploration manualExploration;
-    private final QuestionsViewModel questions = new QuestionsViewModel();
-    private final Readiness readiness;
+    private final ConfirmationViewModel questions = new ConfirmationViewModel();
+    private final RunReadiness readiness;
     private final SaveActions saveActions;
     private final TraceFiles traceFiles;
-    private final DrawingFiles drawings;
+    private final DiagramExporter diagramExporter;
     private final ClaimActions claimActions;
-    private final Analyses analyses;
+    private final BackgroundAnalyses analyses;
     private final RunActions runActions;
     private final ObjectBinding<Optional<Banner>> pageBanner;
 
     public WorkbenchViewModel(
-            Services services, Settings settings, Threads threads, NoticesViewModel notices) {
+            BackendServices services,
+            Settings settings,
+            Threads threads,
+            NoticesViewModel notices) {
         this.notices = notices;
-        library = new LibraryViewModel(services.catalog(), settings, threads);
-        source = new SourceViewModel(services.opener(), threads);
-        run = new RunViewModel(services.check(), threads);
-        trace = new TraceViewModel(services.disabledActions(), services.codeGenerator(), threads);
+        library = new LibraryViewModel(services.protocolCatalog(), settings, threads);
+        source = new SourceViewModel(services.modelLoader(), threads);
+        searchRun = new RunViewModel(services.modelChecker(), threads);
+        trace =
+                new TraceViewModel(
+                        services.disabledActionFinder(), services.codeGenerator(), threads);
         diagrams = new ExecutionDiagrams(threads);
-        new DiagramSource(diagrams).bindToSearch(run);
-        new DiagramSource(diagrams).bindToTrace(trace);
-        var outputs = new Outputs(threads, questions);
-        explore = new ExploreViewModel(services, threads, outputs);
-        new DiagramSource(explore.diagrams()).bindToSearch(run);
+        new DiagramBinder(diagrams).bindToSearch(searchRun);
+        new DiagramBinder(diagrams).bindToTrace(trace);
+        var fileOutputs = new ExportWriter(threads, questions);
+        explore = new ExploreViewModel(services, threads, fileOutputs);
+        new DiagramBinder(explore.diagrams()).bindToSearch(searchRun);
         saveActions =
                 new SaveActions(
                         this,
                         source,
-                        outputs,
-                        Recovery.inSettingsFolder(settings.folder(), source, threads));
-        drawings = new DrawingFiles(outputs, notices, threads);
-        traceFiles = new TraceFiles(this, services.opener(), outputs, threads);
+                        fileOutputs,
+                        UnsavedEditBackups.inSettingsFolder(
+                                settings.settingsFolder(), source, threads));
+        diagramExporter = new DiagramExporter(fileOutputs, notices, threads);
+        traceFiles = new TraceFiles(this, services.modelLoader(), fileOutputs, threads);
         claims = new ClaimsPageViewModel(services, threads);
-        cluster = new ClusterViewModel(services.cluster(), threads);
-        title =
+        cluster = new ClusterViewModel(services.clusterStarter(), threads);
+        modelTitle =
                 Bindings.createStringBinding(
-                        () -> Subject.shortName(source.modelNameOrPathProperty().get()),
+                        () -> ConfiguredModel.shortName(source.modelNameOrPathProperty().get()),
                         source.modelNameOrPathProperty());
-        form = new FormViewModel(source.modelNameOrPathProperty());
-        readiness = new Readiness(source, form, run, explore);
-        disabledReason =
+        form = new SearchFormViewModel(source.modelNameOrPathProperty());
+        readiness = new RunReadiness(source, form, searchRun, explore);
+        runDisabledReason =
                 Bindings.createStringBinding(
-                        readiness::whyNotRun,
-                        source.stateProperty(),
-                        source.dirtyProperty(),
+                        readiness::runDisabledReason,
+                        source.compilationStateProperty(),
+                        source.hasUnsavedChangesProperty(),
                         source.conflictingFileProperty(),
-                        form.problem(),
-                        explore.bugHuntProperty(),
-                        run.stateProperty());
+                        form.validationError(),
+                        explore.bugHuntModeProperty(),
+                        searchRun.stateProperty());
         manualExploration =
                 new ManualExploration(
                         this,
-                        new ExplorationUpdate(explore, services.explore(), threads),
-                        this::instantiate);
-        analyses = new Analyses(threads);
-        runActions = new RunActions(this, analyses, this::instantiate);
-        pageBanner = new PageBanner(page, run, trace, claims, title).banner();
+                        new ExplorationReplayer(explore, services.explorerFactory(), threads),
+                        this::instantiateModel);
+        analyses = new BackgroundAnalyses(threads);
+        runActions = new RunActions(this, analyses, this::instantiateModel);
+        pageBanner =
+                new PageBanner(currentPage, searchRun, trace, claims, modelTitle).bannerBinding();
         claimActions =
                 new ClaimActions(
                         claims,
                         source,
                         form,
-                        explore.bugHuntProperty(),
-                        this::whyNotReady,
-                        this::instantiate);
+                        explore.bugHuntModeProperty(),
+                        this::notReadyReason,
+                        this::instantiateModel);
         subscribeToChanges();
     }
 
     private void subscribeToChanges() {
-        source.stateProperty().subscribe(this::onModelStateChanged);
-        source.dirtyProperty().subscribe(this::onDirtyChanged);
-        run.stateProperty().subscribe(this::onRunStateChanged);
-        form.command()
+        source.compilationStateProperty().subscribe(this::onModelStateChanged);
+        source.hasUnsavedChangesProperty().subscribe(this::onDirtyChanged);
+        searchRun.stateProperty().subscribe(this::onRunStateChanged);
+        form.commandLine()
                 .subscribe(command -> {
-                    run.commandChanged(source.modelNameOrPathProperty().get(), command);
+                    searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
                     claims.markOutdated();
                 });
     }
@@ -155,12 +162,12 @@ public final class WorkbenchViewModel {
         return source;
     }
 
-    public FormViewModel form() {
+    public SearchFormViewModel form() {
         return form;
     }
 
-    public RunViewModel run() {
-        return run;
+    public RunViewModel searchRun() {
+        return searchRun;
     }
 
     public TraceViewModel trace() {
@@ -190,7 +197,7 @@ public final class WorkbenchViewModel {
     /// Switches to the Trace page and shows only this trace.
     public void openTrace(DisplayedTrace displayedTrace) {
         trace.showTraces(List.of(displayedTrace));
-        page.set(Page.TRACE);
+        currentPage.set(Page.TRACE);
     }
 
     public NoticesViewModel notices() {
@@ -199,17 +206,17 @@ public final class WorkbenchViewModel {
 
     /// The current page. It also changes when a search starts or finds a counterexample.
     public ObjectProperty<Page> pageProperty() {
-        return page;
+        return currentPage;
     }
 
     /// The open model's protocol name or file name, without its folder.
-    public StringBinding title() {
-        return title;
+    public StringBinding modelTitle() {
+        return modelTitle;
     }
 
     /// Why Run is disabled, or an empty string.
-    public StringBinding disabledReason() {
-        return disabledReason;
+    public StringBinding runDisabledReason() {
+        return runDisabledReason;
     }
 
     /// A page-specific banner that overrides the last search's verdict.
@@ -217,11 +224,11 @@ public final class WorkbenchViewModel {
         return pageBanner;
     }
 
-    public BooleanBinding runnable() {
-        return disabledReason.isEmpty();
+    public BooleanBinding canRun() {
+        return runDisabledReason.isEmpty();
     }
 
-    public QuestionsViewModel questions() {
+    public ConfirmationViewModel questions() {
         return questions;
     }
 
@@ -233,8 +240,8 @@ public final class WorkbenchViewModel {
         return traceFiles;
     }
 
-    public DrawingFiles drawings() {
-        return drawings;
+    public DiagramExporter diagramExporter() {
+        return diagramExporter;
     }
 
     /// Opens a built-in protocol, a variant, a file, a folder, a jar, a stored trace or a scenario,
@@ -246,59 +253,59 @@ public final class WorkbenchViewModel {
             } else if (modelNameOrPath.endsWith(".scenario")) {
                 manualExploration.openScenario(Path.of(modelNameOrPath));
             } else {
-                show(modelNameOrPath);
+                openWithoutPrompt(modelNameOrPath);
             }
         });
     }
 
     /// Opens a model without prompting about unsaved edits.
-    void show(String modelNameOrPath) {
+    void openWithoutPrompt(String modelNameOrPath) {
         resetForModel(modelNameOrPath);
-        source.open(modelNameOrPath);
+        source.openModel(modelNameOrPath);
     }
 
-    void recover(UnsavedEdits edits, Runnable callback) {
+    void recoverEdits(UnsavedEdits edits, Runnable callback) {
         resetForModel(edits.modelNameOrPath());
-        source.recover(edits, callback);
+        source.restoreBackup(edits, callback);
     }
 
     private void resetForModel(String modelNameOrPath) {
-        if (library.isFile(modelNameOrPath)) {
-            library.addRecent(modelNameOrPath);
+        if (library.isFilePath(modelNameOrPath)) {
+            library.addRecentFile(modelNameOrPath);
         }
         if (!source.modelNameOrPathProperty().get().isEmpty()) {
             notices.dismissErrors();
         }
-        form.prepareForAnotherModel();
+        form.saveInputBeforeSwitch();
         claims.clear();
         analyses.clear();
-        run.clearResult();
-        if (!run.running().get()) {
+        searchRun.clearResult();
+        if (!searchRun.isRunning().get()) {
             trace.clear();
         }
-        page.set(Page.MODEL);
+        currentPage.set(Page.MODEL);
     }
 
     /// Saves edits, compiles the model and starts a search.
-    public void start() {
-        runActions.run();
+    public void startSearch() {
+        runActions.startSearch();
     }
 
     public RunActions runActions() {
         return runActions;
     }
 
-    public Analyses analyses() {
+    public BackgroundAnalyses analyses() {
         return analyses;
     }
 
     /// Starts or ends a manual bug hunt, during which searches are disabled.
     public void setBugHunt(boolean enabled) {
-        explore.bugHuntProperty().set(enabled);
+        explore.bugHuntModeProperty().set(enabled);
         if (enabled) {
-            run.stop();
+            searchRun.stopSearch();
             trace.clear();
-            page.set(Page.EXPLORE);
+            currentPage.set(Page.EXPLORE);
         }
     }
 
@@ -307,42 +314,43 @@ public final class WorkbenchViewModel {
     }
 
     /// Instantiates the model with the form's bounds and passes it to `callback`.
-    private void instantiate(Loaded model, Consumer<Subject> callback) {
+    private void instantiateModel(Loaded model, Consumer<ConfiguredModel> callback) {
         try {
             callback.accept(
-                    new Subject(
+                    new ConfiguredModel(
                             source.modelNameOrPathProperty().get(),
                             model,
                             form.instance(model),
                             form.options().plan(),
-                            form.command().get()));
+                            form.commandLine().get()));
         } catch (MistakeException e) {
-            page.set(Page.MODEL);
+            currentPage.set(Page.MODEL);
             source.markError(model, e.mistake());
             notices.reportError(e);
         } catch (IllegalArgumentException e) {
             // The model rejected the bounds.
-            notices.inform(String.valueOf(e.getMessage()));
+            notices.showInformation(String.valueOf(e.getMessage()));
         }
     }
 
-    private void onModelStateChanged(ModelState state) {
+    private void onModelStateChanged(CompilationState state) {
         switch (state) {
-            case ModelState.Ready(var model) -> {
+            case CompilationState.Ready(var model) -> {
                 form.showModel(model);
-                claims.show(model);
-                if (page.get() == Page.EXPLORE) {
+                claims.showClaims(model);
+                if (currentPage.get() == Page.EXPLORE) {
                     manualExploration.beginIfNeeded();
                 }
             }
-            case ModelState.None _, ModelState.Broken _ -> form.emptyUnlessFilled();
-            case ModelState.Compiling _ -> {}
+            case CompilationState.NoModel _, CompilationState.LoadFailed _ ->
+                    form.clearUnlessFilled();
+            case CompilationState.Compiling _ -> {}
         }
     }
 
-    private void onDirtyChanged(boolean dirty) {
-        if (dirty) {
-            run.markOutdated();
+    private void onDirtyChanged(boolean isDirty) {
+        if (isDirty) {
+            searchRun.markOutdated();
             claims.markOutdated();
         }
     }
@@ -351,27 +359,29 @@ public final class WorkbenchViewModel {
         if (!(state instanceof RunState.Finished(var subject, var report, _))) {
             return;
         }
-        if (subject.prefix().isEmpty()) {
-            run.resultProperty()
+        if (subject.prefixTrace().isEmpty()) {
+            searchRun
+                    .lastReportProperty()
                     .get()
                     .ifPresent(hasCounterexample -> claims.applyResult(subject, hasCounterexample));
         }
-        run.resultProperty()
+        searchRun
+                .lastReportProperty()
                 .get()
                 .ifPresent(it -> trace.showTraces(DisplayedTrace.of(subject, it)));
         if (report.verdict() instanceof Verdict.Failed(var error, _)) {
-            source.markError(subject.model(), error);
+            source.markError(subject.loadedModel(), error);
         }
         var hasCounterexample = report.verdict().counterexample().isPresent();
-        if (hasCounterexample && page.get() == Page.SEARCH) {
-            page.set(Page.TRACE);
+        if (hasCounterexample && currentPage.get() == Page.SEARCH) {
+            currentPage.set(Page.TRACE);
         }
         if (report.verdict() instanceof Verdict.Failed && !hasCounterexample) {
-            page.set(Page.MODEL);
+            currentPage.set(Page.MODEL);
         }
     }
 
-    String whyNotReady() {
-        return readiness.whyNotReady();
+    String notReadyReason() {
+        return readiness.notReadyReason();
     }
 }

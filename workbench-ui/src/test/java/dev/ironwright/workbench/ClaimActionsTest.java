@@ -8,7 +8,7 @@ import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -26,11 +26,11 @@ class ClaimActionsTest {
     @Test
     void checkAllUsesOneSearchWhenEveryClaimHolds() {
         open("lock");
-        window.claimActions().checkAll();
+        window.claimActions().checkAllClaims();
         assertEquals(1, searches.size());
         assertEquals(ClaimVerdict.NOT_CHECKED, outcome("EveryHostGetsTheLock"), "it is not fair");
         assertTrue(
-                rows().stream().filter(row -> row.finding().outcome().isSuccess()).count() == 10,
+                rows().stream().filter(row -> row.finding().verdict().isSuccess()).count() == 10,
                 this::verdictSummary);
         assertEquals(Severity.GOOD, window.pageBanner().get().orElseThrow().severity());
     }
@@ -38,7 +38,7 @@ class ClaimActionsTest {
     @Test
     void claimsLeftUndecidedByAViolationAreCheckedIndividually() {
         open("lock:wrong-witness");
-        window.claimActions().checkAll();
+        window.claimActions().checkAllClaims();
         assertEquals(8, searches.size(), searches::toString);
         assertTrue(searches.stream().skip(1).noneMatch(it -> it.contains("LockedWasTransferred")));
         assertEquals(ClaimVerdict.VIOLATED, outcome("LockedWasTransferred"));
@@ -51,7 +51,7 @@ class ClaimActionsTest {
     void claimsLeftUndecidedByAStateLimitAreNotCheckedAgain() {
         open("lock");
         window.form().options().maxStatesProperty().set("2");
-        window.claimActions().checkAll();
+        window.claimActions().checkAllClaims();
         assertEquals(1, searches.size());
         assertEquals(ClaimVerdict.UNKNOWN, outcome("MutualExclusion"));
     }
@@ -59,45 +59,45 @@ class ClaimActionsTest {
     @Test
     void checkingOneClaimNamesItInTheDisplayedCommandLine() {
         open("lock");
-        window.claims().selectedProperty().set(Optional.of("MutualExclusion"));
-        window.claimActions().checkSelected();
+        window.claims().selectedClaimProperty().set(Optional.of("MutualExclusion"));
+        window.claimActions().checkSelectedClaim();
         var evidence = row("MutualExclusion").finding().evidence().orElseThrow();
         assertEquals(
                 "./ironwright check lock --property MutualExclusion --deadlock off",
-                evidence.subject().command());
+                evidence.subject().commandLine());
         assertEquals(ClaimVerdict.NOT_CHECKED, outcome("PastIsPast"));
     }
 
     @Test
     void incompleteSearchKeepsAClaimsEarlierVerdictUnlessTheBoundsChanged() {
         open("lock");
-        window.claimActions().checkAll();
+        window.claimActions().checkAllClaims();
         window.form().options().maxStatesProperty().set("2");
-        window.start();
+        window.startSearch();
         assertEquals(ClaimVerdict.HOLDS, outcome("MutualExclusion"));
         window.form().options().maxStatesProperty().set("2");
         window.form().bounds().fieldsProperty().get().getFirst().textProperty().set("2");
-        window.start();
+        window.startSearch();
         assertEquals(ClaimVerdict.UNKNOWN, outcome("MutualExclusion"));
     }
 
     private WorkbenchViewModel window() {
-        var real = Services.real();
+        var real = BackendServices.production();
         var countingServices =
-                new Services(
+                new BackendServices(
                         List::of,
-                        real.opener(),
+                        real.modelLoader(),
                         (request, control, listener) -> {
                             searches.add(
                                     request.instance().model().claims().stream()
                                             .map(each -> each.name())
                                             .collect(Collectors.joining(" ")));
-                            return real.check().check(request, control, listener);
+                            return real.modelChecker().check(request, control, listener);
                         },
-                        real.disabledActions(),
+                        real.disabledActionFinder(),
                         real.codeGenerator(),
-                        real.explore(),
-                        real.cluster());
+                        real.explorerFactory(),
+                        real.clusterStarter());
         return new WorkbenchViewModel(
                 countingServices,
                 Settings.inMemory(),
@@ -119,12 +119,12 @@ class ClaimActionsTest {
     }
 
     private ClaimVerdict outcome(String claim) {
-        return row(claim).finding().outcome();
+        return row(claim).finding().verdict();
     }
 
     private String verdictSummary() {
         return rows().stream()
-                .map(row -> row.name() + " " + row.finding().outcome().label())
+                .map(row -> row.name() + " " + row.finding().verdict().label())
                 .toList()
                 .toString();
     }

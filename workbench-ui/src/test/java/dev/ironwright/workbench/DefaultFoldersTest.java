@@ -43,7 +43,7 @@ class DefaultFoldersTest {
     @Test
     void proposedProjectFolderIsOutsideTheSourceTree(@TempDir Path parent) {
         var sources = parent.resolve("mine/src/main/java/protocol");
-        assertEquals(parent, DefaultFolders.outsideSources(sources));
-        assertEquals(parent, DefaultFolders.outsideSources(parent));
+        assertEquals(parent, DefaultFolders.folderOutsideSources(sources));
+        assertEquals(parent, DefaultFolders.folderOutsideSources(parent));
     }
 }

@@ -33,7 +33,8 @@ class WindowBoundsTest {
     })
     void restoredWindowFitsWithinOneScreen(String name, String saved, String expected) {
         var fitted =
-                WindowBounds.fit(bounds(saved).savedBounds(), LAPTOP, List.of(LAPTOP, MONITOR));
+                WindowBounds.fitToScreen(
+                        bounds(saved).savedBounds(), LAPTOP, List.of(LAPTOP, MONITOR));
         assertEquals(bounds(expected).savedBounds().orElseThrow(), fitted, name);
     }
 

@@ -11,7 +11,7 @@ import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -27,17 +27,20 @@ class WindowCheckpointTest {
     private final NoticesViewModel notices = new NoticesViewModel();
     private final WorkbenchViewModel window =
             new WorkbenchViewModel(
-                    Services.real(), Settings.inMemory(), ManualExecutors.immediate(), notices);
+                    BackendServices.production(),
+                    Settings.inMemory(),
+                    ManualExecutors.immediate(),
+                    notices);
 
     @Test
     void stoppedSearchResumesFromItsCheckpoint(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));
         window.form().options().maxStatesProperty().set("100");
-        window.start();
+        window.startSearch();
         assertInstanceOf(Verdict.HoldsWithin.class, report().verdict());
-        var request = CheckpointFolder.read(folder.resolve("kept")).request();
+        var request = CheckpointFolder.readManifest(folder.resolve("kept")).commandArguments();
         assertEquals(List.of("two-phase-commit", "--max-states", "100"), request);
-        window.start();
+        window.startSearch();
         assertTrue(report().census().distinct() >= 100);
         assertEquals(List.of(), notices.notices());
     }
@@ -45,22 +48,22 @@ class WindowCheckpointTest {
     @Test
     void checkpointOfADifferentSearchIsRejectedAndLeftIntact(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));
-        window.start();
+        window.startSearch();
         assertEquals(288, report().census().distinct());
         window.form().options().maxStatesProperty().set("1");
-        window.start();
+        window.startSearch();
         assertEquals(288, report().census().distinct(), "nothing was run");
         assertTrue(notices.notices().toString().contains("checkpoint of a different search"));
         assertEquals(
                 List.of("two-phase-commit"),
-                CheckpointFolder.read(folder.resolve("kept")).request());
+                CheckpointFolder.readManifest(folder.resolve("kept")).commandArguments());
     }
 
     @Test
     void checkpointNeverOverwritesUnrelatedFiles(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("journal"), "Dear diary");
         useCheckpointFolder(folder);
-        window.start();
+        window.startSearch();
         assertEquals("Dear diary", Files.readString(folder.resolve("journal")));
         assertTrue(notices.notices().toString().contains("would overwrite the unrelated file"));
     }
@@ -69,7 +72,7 @@ class WindowCheckpointTest {
     void formRejectsCheckpointWithPartialOrderReduction(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));
         window.form().options().strategy().partialOrderProperty().set(Plan.PartialOrder.ON);
-        assertTrue(window.form().problem().get().startsWith("checkpoint:"));
+        assertTrue(window.form().validationError().get().startsWith("checkpoint:"));
     }
 
     @Test
@@ -107,15 +110,18 @@ class WindowCheckpointTest {
     private RunState run(Path project, String source) throws IOException {
         var opened =
                 new WorkbenchViewModel(
-                        Services.real(), Settings.inMemory(), ManualExecutors.immediate(), notices);
+                        BackendServices.production(),
+                        Settings.inMemory(),
+                        ManualExecutors.immediate(),
+                        notices);
         opened.open(Files.writeString(project.resolve("Ring.java"), source).toString());
         opened.form()
                 .options()
                 .strategy()
                 .checkpointFolderProperty()
                 .set(project.resolve("kept").toString());
-        opened.start();
-        return opened.run().stateProperty().get();
+        opened.startSearch();
+        return opened.searchRun().stateProperty().get();
     }
 
     private void useCheckpointFolder(Path folder) {
@@ -124,7 +130,7 @@ class WindowCheckpointTest {
     }
 
     private Report report() {
-        var state = window.run().stateProperty().get();
+        var state = window.searchRun().stateProperty().get();
         return assertInstanceOf(RunState.Finished.class, state, state::toString).report();
     }
 }

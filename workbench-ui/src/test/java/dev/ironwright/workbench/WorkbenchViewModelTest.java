@@ -15,9 +15,9 @@ import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.services.Implementation;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.GeneratedImplementation;
 import dev.ironwright.workbench.services.LibraryEntry;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -36,39 +36,39 @@ class WorkbenchViewModelTest {
     private Report report = Relays.report(Relays.violated());
     private final WorkbenchViewModel window =
             new WorkbenchViewModel(
-                    new Services(
+                    new BackendServices(
                             () -> List.of(new LibraryEntry("lock", "", List.of())),
                             Loader::load,
                             (_, _, _) -> Relays.withoutLiveness(report),
                             (_, _) -> List.of(),
-                            _ -> new Implementation(List.of(), Map.of()),
-                            Services.real().explore(),
-                            Services.real().cluster()),
+                            _ -> new GeneratedImplementation(List.of(), Map.of()),
+                            BackendServices.production().explorerFactory(),
+                            BackendServices.production().clusterStarter()),
                     Settings.inMemory(),
                     executors.threads(),
                     notices);
 
     @Test
     void openingAModelFillsTheFormAndCommandLine() {
-        assertFalse(window.runnable().get());
+        assertFalse(window.canRun().get());
         open("lock");
-        assertTrue(window.runnable().get(), window.disabledReason().get());
+        assertTrue(window.canRun().get(), window.runDisabledReason().get());
         bound("hosts").textProperty().set("4");
-        assertEquals("./ironwright check lock --set hosts=4", window.form().command().get());
+        assertEquals("./ironwright check lock --set hosts=4", window.form().commandLine().get());
     }
 
     @Test
     void violationSwitchesToTheTracePage() {
         open("lock");
-        window.start();
+        window.startSearch();
         assertEquals(Page.SEARCH, window.pageProperty().get());
-        assertTrue(window.run().running().get());
+        assertTrue(window.searchRun().isRunning().get());
         settle();
         assertEquals(Page.TRACE, window.pageProperty().get());
-        assertEquals(4, window.trace().selectedProperty().get());
+        assertEquals(4, window.trace().selectedStateIndexProperty().get());
         open("lock");
-        assertInstanceOf(RunState.Idle.class, window.run().stateProperty().get());
-        assertEquals(List.of(), window.trace().stepsProperty().get());
+        assertInstanceOf(RunState.Idle.class, window.searchRun().stateProperty().get());
+        assertEquals(List.of(), window.trace().stepRowsProperty().get());
     }
 
     @Test
@@ -84,7 +84,7 @@ class WorkbenchViewModelTest {
     void windowStaysOnTheSearchPageWhenNoViolationIsFound() {
         report = Relays.report(new Verdict.Holds());
         open("lock");
-        window.start();
+        window.startSearch();
         settle();
         assertEquals(Page.SEARCH, window.pageProperty().get());
     }
@@ -92,48 +92,52 @@ class WorkbenchViewModelTest {
     @Test
     void searchResultIsMarkedOutdatedWhileTheEnteredBoundsDiffer() {
         open("lock");
-        window.start();
+        window.startSearch();
         settle();
         bound("hosts").textProperty().set("4");
-        assertTrue(window.run().outdatedProperty().get());
+        assertTrue(window.searchRun().resultOutdatedProperty().get());
         bound("hosts").textProperty().set("3");
-        assertFalse(window.run().outdatedProperty().get());
+        assertFalse(window.searchRun().resultOutdatedProperty().get());
     }
 
     @Test
     void deselectedClaimsAreOmittedFromTheSearch() {
         open("lock");
         var choices = window.form().claims().choicesProperty().get();
-        choices.forEach(choice -> choice.chosen().set(choice.name().equals("EpochGrows")));
+        choices.forEach(choice -> choice.selected().set(choice.name().equals("EpochGrows")));
         assertEquals(
-                "./ironwright check lock --property EpochGrows", window.form().command().get());
-        window.start();
-        var run = assertInstanceOf(RunState.Running.class, window.run().stateProperty().get());
+                "./ironwright check lock --property EpochGrows", window.form().commandLine().get());
+        window.startSearch();
+        var run =
+                assertInstanceOf(RunState.Running.class, window.searchRun().stateProperty().get());
         var names =
-                run.subject().instance().model().claims().stream().map(ClaimType::name).toList();
+                run.configuredModel().instance().model().claims().stream()
+                        .map(ClaimType::name)
+                        .toList();
         assertTrue(names.contains("EpochGrows"), names::toString);
         assertFalse(names.contains("MutualExclusion"), names::toString);
         settle();
-        choices.forEach(choice -> choice.chosen().set(false));
-        assertEquals("Select at least one claim.", window.disabledReason().get());
+        choices.forEach(choice -> choice.selected().set(false));
+        assertEquals("Select at least one claim.", window.runDisabledReason().get());
         window.form().reset();
-        assertEquals("./ironwright check lock", window.form().command().get());
+        assertEquals("./ironwright check lock", window.form().commandLine().get());
     }
 
     @Test
     void boundFieldShowsItsDocComment() {
         open("lock");
         assertTrue(
-                bound("lastEpoch").doc().startsWith("the epoch in which"), bound("lastEpoch")::doc);
+                bound("lastEpoch").docComment().startsWith("the epoch in which"),
+                bound("lastEpoch")::docComment);
     }
 
     @Test
     void invalidBoundDisablesTheRunCommand() {
         open("lock");
         bound("hosts").textProperty().set("none");
-        assertFalse(window.runnable().get());
-        window.start();
-        assertInstanceOf(RunState.Idle.class, window.run().stateProperty().get());
+        assertFalse(window.canRun().get());
+        window.startSearch();
+        assertInstanceOf(RunState.Idle.class, window.searchRun().stateProperty().get());
     }
 
     @Test
@@ -142,15 +146,15 @@ class WorkbenchViewModelTest {
         Files.writeString(file, Relays.text());
         open(file.toString());
         bound("laps").textProperty().set("9");
-        var text = window.source().fileProperty().get().orElseThrow().textProperty();
+        var text = window.source().displayedFileProperty().get().orElseThrow().textProperty();
         text.set(text.get() + "// more\n");
-        window.start();
+        window.startSearch();
         settle();
         assertTrue(Files.readString(file).endsWith("// more\n"));
-        assertInstanceOf(RunState.Finished.class, window.run().stateProperty().get());
+        assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get());
         assertEquals("9", bound("laps").textProperty().get());
         text.set(text.get() + "// and more\n");
-        assertTrue(window.run().outdatedProperty().get());
+        assertTrue(window.searchRun().resultOutdatedProperty().get());
     }
 
     @Test
@@ -158,36 +162,36 @@ class WorkbenchViewModelTest {
         open("lock");
         window.manualExploration().beginIfNeeded();
         settle();
-        var tree = window.explore().tree().orElseThrow();
+        var tree = window.explore().explorationTree().orElseThrow();
         window.manualExploration().beginIfNeeded();
         settle();
-        assertEquals(tree, window.explore().tree().orElseThrow());
+        assertEquals(tree, window.explore().explorationTree().orElseThrow());
         assertFalse(window.manualExploration().isOutdated().get());
         bound("hosts").textProperty().set("4");
         assertTrue(window.manualExploration().isOutdated().get());
-        window.manualExploration().begin();
+        window.manualExploration().beginExploration();
         settle();
         assertFalse(window.manualExploration().isOutdated().get());
         assertEquals(
                 "./ironwright scenario lock --set hosts=4",
-                window.explore().scenario().commandProperty().get());
+                window.explore().scenario().commandLineProperty().get());
         open("two-phase-commit");
         window.manualExploration().beginIfNeeded();
         settle();
-        assertEquals("two-phase-commit", window.explore().subject().orElseThrow().name());
+        assertEquals("two-phase-commit", window.explore().configuredModel().orElseThrow().name());
     }
 
     @Test
     void exploreFromHereStartsAtTheSelectedTraceStep() {
         open("lock");
-        window.start();
+        window.startSearch();
         settle();
-        window.trace().select(2);
+        window.trace().selectState(2);
         window.runActions().exploreFromHere();
         window.manualExploration().beginIfNeeded();
         settle();
         assertEquals(Page.EXPLORE, window.pageProperty().get());
-        assertEquals(2, window.explore().tree().orElseThrow().current().depth());
+        assertEquals(2, window.explore().explorationTree().orElseThrow().currentNode().depth());
     }
 
     @Test
@@ -196,14 +200,14 @@ class WorkbenchViewModelTest {
         Files.writeString(file, Relays.text());
         open(file.toString());
         open("lock");
-        var first = window.library().items().get().getFirst();
+        var first = window.library().visibleItems().get().getFirst();
         assertEquals(
                 List.of(file.toString()),
                 first.children().stream().map(item -> item.modelNameOrPath()).toList());
     }
 
     private void open(String spec) {
-        window.library().load();
+        window.library().loadProtocols();
         settle();
         window.open(spec);
         settle();

@@ -14,52 +14,53 @@ import java.util.function.Predicate;
 /// encountered.
 public final class ReachedValues {
 
-    private final Tables tables;
+    private final Tables transitionTables;
 
-    public ReachedValues(Tables tables) {
-        this.tables = tables;
+    public ReachedValues(Tables transitionTables) {
+        this.transitionTables = transitionTables;
     }
 
     /// Returns the fingerprint delta between two contents of a channel.
-    public long change(Channel channel, int before, int after) {
-        return channel.word(after) - channel.word(before);
+    public long fingerprintDelta(Channel channel, int oldContentId, int newContentId) {
+        return channel.word(newContentId) - channel.word(oldContentId);
     }
 
-    /// See [Channel#packets].
-    public List<Packet<?>> packets(Channel channel, int content) {
-        synchronized (tables) {
-            return channel.packets(content);
+    /// See [Channel#packetsByMessageId].
+    public List<Packet<?>> packets(Channel channel, int channelContentId) {
+        synchronized (transitionTables) {
+            return channel.packets(channelContentId);
         }
     }
 
     /// Returns every state that a host has been in, by id.
-    public List<Object> everIn(int host) {
-        synchronized (tables) {
-            return tables.states(host).values();
+    public List<Object> reachedHostStates(int hostIndex) {
+        synchronized (transitionTables) {
+            return transitionTables.states(hostIndex).values();
         }
     }
 
     /// Returns the outcome of every crash evaluated so far.
     public List<HostCrash> crashes() {
-        synchronized (tables) {
-            return tables.rowTable().crashes();
+        synchronized (transitionTables) {
+            return transitionTables.rowTable().crashes();
         }
     }
 
     /// Returns every packet that has been sent.
-    public List<Packet<?>> everSent() {
-        synchronized (tables) {
-            return Arrays.stream(tables.channels())
-                    .flatMap(each -> each.everSent().stream())
+    public List<Packet<?>> allSentPackets() {
+        synchronized (transitionTables) {
+            return Arrays.stream(transitionTables.channels())
+                    .flatMap(channel -> channel.everSent().stream())
                     .toList();
         }
     }
 
     /// Returns the id of a content restricted to the packets that match.
-    public int contentOnly(Channel channel, int content, Predicate<Packet<?>> packetFilter) {
-        synchronized (tables) {
+    public int filteredContentId(
+            Channel channel, int channelContentId, Predicate<Packet<?>> packetFilter) {
+        synchronized (transitionTables) {
             return channel.contentOf(
-                    channel.packets(content).stream()
+                    channel.packets(channelContentId).stream()
                             .filter(packetFilter)
                             .<Message>map(Packet::message)
                             .toList());

@@ -1,5 +1,5 @@
-/// Queries on the transition tables: why an action is disabled ([Explanations]), and which
-/// values a search has reached.
+/// Queries on the transition tables: why an action is disabled ([DisabledActionExplainer]), and
+/// which values a search has reached.
 @NullMarked
 package dev.ironwright.explorer.analysis;
 

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.checkpoint;
 
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.store.DamageException;
+import dev.ironwright.explorer.store.CorruptStateDataException;
 import dev.ironwright.explorer.store.DiskException;
 
 import java.io.IOException;
@@ -12,16 +12,16 @@ public final class CheckpointErrors {
 
     private CheckpointErrors() {}
 
-    public static CheckpointException damaged(String problem) {
-        return damaged(new DamageException(problem));
+    public static CheckpointException damagedError(String problem) {
+        return damagedError(new CorruptStateDataException(problem));
     }
 
-    public static CheckpointException damaged(DamageException cause) {
+    public static CheckpointException damagedError(CorruptStateDataException cause) {
         return new CheckpointException("a checkpoint is damaged: " + cause.getMessage(), cause);
     }
 
-    static CheckpointException inaccessible(String verb, Path folder, IOException cause) {
-        var problem = "cannot %s the checkpoint in %s".formatted(verb, folder);
-        return new CheckpointException(DiskException.message(problem, cause), cause);
+    static CheckpointException accessError(String failedOperation, Path folder, IOException cause) {
+        var problem = "cannot %s the checkpoint in %s".formatted(failedOperation, folder);
+        return new CheckpointException(DiskException.describeFailure(problem, cause), cause);
     }
 }

@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.ids.StableHash;
-import dev.ironwright.explorer.store.Folders;
+import dev.ironwright.explorer.store.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,21 +27,21 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /// Reads and writes a checkpoint folder, which contains the state log (`states`), the journal
-/// that rebuilds the transition tables (`journal`) and a `manifest`.
+/// that rebuilds the transition tables (`readJournal`) and a `manifest`.
 ///
 /// The manifest is replaced atomically after the other files are synced, so a crash always
 /// leaves the last complete checkpoint.
 public final class CheckpointFolder implements AutoCloseable {
 
-    private static final long MAGIC = 0x49524F4E57523031L;
+    private static final long MAGIC_NUMBER = 0x49524F4E57523031L;
 
     /// The version of the file format.
-    private static final int VERSION = 1;
+    private static final int FORMAT_VERSION = 1;
 
-    private static final String LOCK = CheckpointLock.FILE;
+    private static final String LOCK_FILE_NAME = CheckpointLock.LOCK_FILE_NAME;
 
-    private static final String MANIFEST = "manifest";
-    private static final String NEW_MANIFEST = "manifest.new";
+    private static final String MANIFEST_FILE_NAME = "manifest";
+    private static final String NEW_MANIFEST_FILE_NAME = "manifest.new";
 
     private static final int HEADER_BYTES = 8 + 4 + 8 + 4 + 4;
 
@@ -51,7 +51,7 @@ public final class CheckpointFolder implements AutoCloseable {
     /// Null on a remote file system. Only cluster searches use one, and they have no journal.
     private final @Nullable FileChannel journalFile;
 
-    private final CRC32C journalSum = new CRC32C();
+    private final CRC32C journalChecksum = new CRC32C();
 
     private CheckpointFolder(Path folder, CheckpointLock lock, @Nullable FileChannel journalFile) {
         this.folder = folder;
@@ -70,16 +70,16 @@ public final class CheckpointFolder implements AutoCloseable {
                             .formatted(folder, folder));
         }
         try {
-            Folders.create(folder);
+            DurableFiles.createFolder(folder);
             rejectUnrelatedFiles(folder);
-            var checkpoint = open(folder);
-            checkpoint.lock.sign();
-            if (checkpoint.journalFile != null) {
-                checkpoint.journalFile.truncate(0);
+            var checkpointFolder = open(folder);
+            checkpointFolder.lock.writeSignature();
+            if (checkpointFolder.journalFile != null) {
+                checkpointFolder.journalFile.truncate(0);
             }
-            return checkpoint;
+            return checkpointFolder;
         } catch (IOException e) {
-            throw CheckpointErrors.inaccessible("write", folder, e);
+            throw CheckpointErrors.accessError("write", folder, e);
         }
     }
 
@@ -87,11 +87,12 @@ public final class CheckpointFolder implements AutoCloseable {
     /// an earlier search marked the folder as a checkpoint folder, because the files then
     /// belong to that search.
     private static void rejectUnrelatedFiles(Path folder) throws IOException {
-        if (CheckpointLock.isSigned(folder)) {
+        if (CheckpointLock.hasSignature(folder)) {
             return;
         }
-        for (var name : List.of(LOCK, "journal", "states", NEW_MANIFEST, "levels")) {
-            var file = folder.resolve(name);
+        for (var fileName :
+                List.of(LOCK_FILE_NAME, "journal", "states", NEW_MANIFEST_FILE_NAME, "levels")) {
+            var file = folder.resolve(fileName);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.size(file) > 0)) {
                 throw new CheckpointException(
                         ("the checkpoint would overwrite the unrelated file %s. Choose"
@@ -104,19 +105,25 @@ public final class CheckpointFolder implements AutoCloseable {
     /// Deletes the files of a checkpoint, or any other files with their names.
     ///
     /// @throws CheckpointException if another search uses the folder
-    public static void discard(Path folder) {
+    public static void deleteCheckpoint(Path folder) {
         if (!Files.isDirectory(folder)) {
             return;
         }
         try {
             open(folder).close();
-            for (var name : List.of(MANIFEST, NEW_MANIFEST, "journal", "states", LOCK)) {
-                Files.deleteIfExists(folder.resolve(name));
+            for (var fileName :
+                    List.of(
+                            MANIFEST_FILE_NAME,
+                            NEW_MANIFEST_FILE_NAME,
+                            "journal",
+                            "states",
+                            LOCK_FILE_NAME)) {
+                Files.deleteIfExists(folder.resolve(fileName));
             }
             LevelFiles.ofCheckpoint(folder).delete();
             LevelFiles.ofCheckpoint(folder).alternate().delete();
         } catch (IOException e) {
-            throw CheckpointErrors.inaccessible("delete", folder, e);
+            throw CheckpointErrors.accessError("delete", folder, e);
         }
     }
 
@@ -125,19 +132,19 @@ public final class CheckpointFolder implements AutoCloseable {
         try {
             return open(folder);
         } catch (IOException e) {
-            throw CheckpointErrors.inaccessible("read", folder, e);
+            throw CheckpointErrors.accessError("read", folder, e);
         }
     }
 
     private static CheckpointFolder open(Path folder) throws IOException {
         var lock = CheckpointLock.acquire(folder);
-        var journal =
-                Folders.channel(
+        var journalChannel =
+                DurableFiles.tryOpenChannel(
                         folder.resolve("journal"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE);
-        return new CheckpointFolder(folder, lock, journal);
+        return new CheckpointFolder(folder, lock, journalChannel);
     }
 
     private FileChannel journalFile() {
@@ -148,64 +155,66 @@ public final class CheckpointFolder implements AutoCloseable {
     /// deleting it and then renaming the new file. If a crash came between those two steps,
     /// this returns the new file under its temporary name.
     private static Path manifestPath(Path folder) {
-        var manifest = folder.resolve(MANIFEST);
-        var newManifest = folder.resolve(NEW_MANIFEST);
-        boolean remote = !folder.getFileSystem().equals(FileSystems.getDefault());
-        return remote && !Files.exists(manifest) && Files.exists(newManifest)
-                ? newManifest
-                : manifest;
+        var manifestFile = folder.resolve(MANIFEST_FILE_NAME);
+        var newManifestPath = folder.resolve(NEW_MANIFEST_FILE_NAME);
+        boolean isRemoteFolder = !folder.getFileSystem().equals(FileSystems.getDefault());
+        return isRemoteFolder && !Files.exists(manifestFile) && Files.exists(newManifestPath)
+                ? newManifestPath
+                : manifestFile;
     }
 
     /// The file of the log.
-    public Path log() {
+    public Path stateLogPath() {
         return folder.resolve("states");
     }
 
     /// Appends to the journal and syncs it. The entries count once a manifest includes them.
-    public void append(ImmutableLongArray entries) throws IOException {
-        var bytes = ByteBuffer.allocate(8 * entries.length()).order(ByteOrder.LITTLE_ENDIAN);
-        entries.forEach(bytes::putLong);
+    public void appendToJournal(ImmutableLongArray journalEntries) throws IOException {
+        var bytes = ByteBuffer.allocate(8 * journalEntries.length()).order(ByteOrder.LITTLE_ENDIAN);
+        journalEntries.forEach(bytes::putLong);
         bytes.flip();
-        journalSum.update(bytes.duplicate());
-        var journal = journalFile();
-        journal.position(journal.size());
+        journalChecksum.update(bytes.duplicate());
+        var journalChannel = journalFile();
+        journalChannel.position(journalChannel.size());
         while (bytes.hasRemaining()) {
-            journal.write(bytes);
+            journalChannel.write(bytes);
         }
-        journal.force(false);
+        journalChannel.force(false);
     }
 
     /// The bytes of the journal.
-    public long journalBytes() throws IOException {
+    public long journalSizeBytes() throws IOException {
         return journalFile().size();
     }
 
     /// The checksum of the journal.
-    public int journalSum() {
-        return (int) journalSum.getValue();
+    public int journalChecksum() {
+        return (int) journalChecksum.getValue();
     }
 
     /// Replaces the manifest.
-    public void write(Manifest manifest) throws IOException {
-        var body = new ByteArrayOutputStream();
-        ManifestCoding.write(Relocation.mark(manifest, folder), new DataOutputStream(body));
-        var file = new ByteArrayOutputStream();
-        var out = new DataOutputStream(file);
-        out.writeLong(MAGIC);
-        out.writeInt(VERSION);
+    public void writeManifest(Manifest manifest) throws IOException {
+        var manifestBody = new ByteArrayOutputStream();
+        ManifestCodec.write(
+                CheckpointRelocation.withRecordedFolder(manifest, folder),
+                new DataOutputStream(manifestBody));
+        var fileContent = new ByteArrayOutputStream();
+        var out = new DataOutputStream(fileContent);
+        out.writeLong(MAGIC_NUMBER);
+        out.writeInt(FORMAT_VERSION);
         out.writeLong(hashFunctionId());
-        out.writeInt(body.size());
-        out.writeInt(checksum(body.toByteArray()));
-        body.writeTo(out);
-        var newManifest = folder.resolve(NEW_MANIFEST);
-        Files.write(newManifest, file.toByteArray());
-        Folders.syncFile(newManifest);
+        out.writeInt(manifestBody.size());
+        out.writeInt(checksum(manifestBody.toByteArray()));
+        manifestBody.writeTo(out);
+        var newManifestPath = folder.resolve(NEW_MANIFEST_FILE_NAME);
+        Files.write(newManifestPath, fileContent.toByteArray());
+        DurableFiles.syncFile(newManifestPath);
         Files.move(
-                newManifest,
-                folder.resolve(MANIFEST),
+                newManifestPath,
+                folder.resolve(MANIFEST_FILE_NAME),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        Folders.sync(folder);
+        DurableFiles.syncFolder(folder);
     }
 
     private static int checksum(byte[] bytes) {
@@ -222,7 +231,7 @@ public final class CheckpointFolder implements AutoCloseable {
     /// The manifest of a folder.
     ///
     /// @throws CheckpointException when there is none, or none that can be trusted
-    public static Manifest read(Path folder) {
+    public static Manifest readManifest(Path folder) {
         var path = manifestPath(folder);
         if (!Files.exists(path)) {
             throw new CheckpointException(
@@ -231,65 +240,67 @@ public final class CheckpointFolder implements AutoCloseable {
                             .formatted(folder));
         }
         try (var in = Files.newInputStream(path)) {
-            return Relocation.apply(read(path, in.readAllBytes()), folder);
+            return CheckpointRelocation.relocateManifest(
+                    parseManifest(path, in.readAllBytes()), folder);
         } catch (IOException e) {
-            throw CheckpointErrors.inaccessible("read", folder, e);
+            throw CheckpointErrors.accessError("read", folder, e);
         }
     }
 
-    private static Manifest read(Path path, byte[] bytes) throws IOException {
+    private static Manifest parseManifest(Path path, byte[] bytes) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(bytes));
-        if (bytes.length < HEADER_BYTES || in.readLong() != MAGIC) {
+        if (bytes.length < HEADER_BYTES || in.readLong() != MAGIC_NUMBER) {
             throw new CheckpointException(
                     ("%s is not an Ironwright checkpoint manifest. Check the folder name, or"
                                     + " start a new check.")
                             .formatted(path));
         }
-        int version = in.readInt();
-        long hashFunction = in.readLong();
-        if (version != VERSION || hashFunction != hashFunctionId()) {
+        int formatVersion = in.readInt();
+        long savedHashFunctionId = in.readLong();
+        if (formatVersion != FORMAT_VERSION || savedHashFunctionId != hashFunctionId()) {
             throw new CheckpointException(
                     ("the checkpoint %s was written by another version of Ironwright (format %d;"
                          + " this version reads format %d). Resume it with that version.")
-                            .formatted(path, version, VERSION));
+                            .formatted(path, formatVersion, FORMAT_VERSION));
         }
-        int length = in.readInt();
+        int bodyLength = in.readInt();
         int expectedChecksum = in.readInt();
-        var body = in.readAllBytes();
-        if (body.length != length || checksum(body) != expectedChecksum) {
-            throw CheckpointErrors.damaged("checksum mismatch in " + path);
+        var manifestBody = in.readAllBytes();
+        if (manifestBody.length != bodyLength || checksum(manifestBody) != expectedChecksum) {
+            throw CheckpointErrors.damagedError("checksum mismatch in " + path);
         }
-        return ManifestCoding.read(new DataInputStream(new ByteArrayInputStream(body)));
+        return ManifestCodec.read(new DataInputStream(new ByteArrayInputStream(manifestBody)));
     }
 
     /// Reads the journal, truncating it to the length recorded in the manifest.
-    public ImmutableLongArray journal(Manifest.Position position) {
-        var journal = journalFile();
+    public ImmutableLongArray readJournal(Manifest.SearchPosition position) {
+        var journalChannel = journalFile();
         try {
-            if (journal.size() < position.journalBytes()) {
-                throw CheckpointErrors.damaged(
+            if (journalChannel.size() < position.journalBytes()) {
+                throw CheckpointErrors.damagedError(
                         "the journal in %s is truncated to %d of %d bytes"
-                                .formatted(folder, journal.size(), position.journalBytes()));
+                                .formatted(folder, journalChannel.size(), position.journalBytes()));
             }
-            journal.truncate(position.journalBytes());
+            journalChannel.truncate(position.journalBytes());
             var journalWords = readJournalWords();
-            if (journalSum() != position.journalSum()) {
-                throw CheckpointErrors.damaged("checksum mismatch in the journal in " + folder);
+            if (journalChecksum() != position.journalChecksum()) {
+                throw CheckpointErrors.damagedError(
+                        "checksum mismatch in the journal in " + folder);
             }
             return journalWords;
         } catch (IOException e) {
-            throw CheckpointErrors.inaccessible("read", folder, e);
+            throw CheckpointErrors.accessError("read", folder, e);
         }
     }
 
     private ImmutableLongArray readJournalWords() throws IOException {
-        var journal = journalFile();
-        journal.position(0);
+        var journalChannel = journalFile();
+        journalChannel.position(0);
         var journalWords = ImmutableLongArray.builder();
         var bytes = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
-        while (journal.read(bytes) >= 0) {
+        while (journalChannel.read(bytes) >= 0) {
             bytes.flip();
-            journalSum.update(bytes.slice(0, bytes.limit() & ~7));
+            journalChecksum.update(bytes.slice(0, bytes.limit() & ~7));
             while (bytes.remaining() >= 8) {
                 journalWords.add(bytes.getLong());
             }

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.checkpoint;
 
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.store.Folders;
+import dev.ironwright.explorer.store.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,86 +23,90 @@ import java.util.Arrays;
 /// locks, so the search creates a marker file instead, which remains if the process is killed.
 final class CheckpointLock implements Closeable {
 
-    static final String FILE = "lock";
+    static final String LOCK_FILE_NAME = "lock";
 
-    private static final String MARKER = "in-use";
+    private static final String MARKER_FILE_NAME = "in-use";
 
     /// The content of the lock file, which identifies a checkpoint folder that has no manifest
     /// yet.
-    private static final byte[] SIGNATURE = "Ironwright\n".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] LOCK_FILE_SIGNATURE =
+            "Ironwright\n".getBytes(StandardCharsets.UTF_8);
 
     private final Path folder;
-    private final @Nullable FileChannel channel;
-    private boolean released;
+    private final @Nullable FileChannel lockFileChannel;
+    private boolean isReleased;
 
-    private CheckpointLock(Path folder, @Nullable FileChannel channel) {
+    private CheckpointLock(Path folder, @Nullable FileChannel lockFileChannel) {
         this.folder = folder;
-        this.channel = channel;
+        this.lockFileChannel = lockFileChannel;
     }
 
     /// @throws CheckpointException if another search uses the folder
     static CheckpointLock acquire(Path folder) throws IOException {
-        var channel =
-                Folders.channel(
-                        folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (channel == null) {
-            createMarker(folder);
-        } else if (!tryLock(channel)) {
+        var lockFileChannel =
+                DurableFiles.tryOpenChannel(
+                        folder.resolve(LOCK_FILE_NAME),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+        if (lockFileChannel == null) {
+            createInUseMarker(folder);
+        } else if (!tryLock(lockFileChannel)) {
             throw new CheckpointException(
                     ("another search is using the checkpoint in %s. Stop that search, or choose"
                                     + " another folder.")
                             .formatted(folder));
         }
-        return new CheckpointLock(folder, channel);
+        return new CheckpointLock(folder, lockFileChannel);
     }
 
-    private static boolean tryLock(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel lockFileChannel) throws IOException {
         try {
-            return channel.tryLock() != null;
+            return lockFileChannel.tryLock() != null;
         } catch (OverlappingFileLockException _) {
             return false;
         }
     }
 
-    private static void createMarker(Path folder) throws IOException {
-        var marker = folder.resolve(MARKER);
+    private static void createInUseMarker(Path folder) throws IOException {
+        var markerFile = folder.resolve(MARKER_FILE_NAME);
         try {
-            Files.newOutputStream(marker, StandardOpenOption.CREATE_NEW).close();
+            Files.newOutputStream(markerFile, StandardOpenOption.CREATE_NEW).close();
         } catch (FileAlreadyExistsException e) {
             throw new CheckpointException(
                     ("another search is using the checkpoint in %s. Stop that search or, if it"
                                     + " was killed, delete %s.")
-                            .formatted(folder, marker),
+                            .formatted(folder, markerFile),
                     e);
         }
     }
 
-    /// Returns whether a search has [signed][#sign] the folder.
-    static boolean isSigned(Path folder) throws IOException {
-        if (!Files.exists(folder.resolve(FILE))) {
+    /// Returns whether a search has [signed][#writeSignature] the folder.
+    static boolean hasSignature(Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(LOCK_FILE_NAME))) {
             return false;
         }
-        try (var in = Files.newInputStream(folder.resolve(FILE))) {
-            return Arrays.equals(in.readNBytes(SIGNATURE.length + 1), SIGNATURE);
+        try (var in = Files.newInputStream(folder.resolve(LOCK_FILE_NAME))) {
+            return Arrays.equals(
+                    in.readNBytes(LOCK_FILE_SIGNATURE.length + 1), LOCK_FILE_SIGNATURE);
         }
     }
 
     /// Identifies the folder as a checkpoint folder.
-    void sign() throws IOException {
-        if (channel == null) {
-            Files.write(folder.resolve(FILE), SIGNATURE);
+    void writeSignature() throws IOException {
+        if (lockFileChannel == null) {
+            Files.write(folder.resolve(LOCK_FILE_NAME), LOCK_FILE_SIGNATURE);
         } else {
-            channel.write(ByteBuffer.wrap(SIGNATURE), 0);
+            lockFileChannel.write(ByteBuffer.wrap(LOCK_FILE_SIGNATURE), 0);
         }
     }
 
     @Override
     public void close() throws IOException {
-        if (channel != null) {
-            channel.close();
-        } else if (!released) {
-            released = true;
-            Files.deleteIfExists(folder.resolve(MARKER));
+        if (lockFileChannel != null) {
+            lockFileChannel.close();
+        } else if (!isReleased) {
+            isReleased = true;
+            Files.deleteIfExists(folder.resolve(MARKER_FILE_NAME));
         }
     }
 }

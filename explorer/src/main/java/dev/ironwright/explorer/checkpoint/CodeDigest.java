@@ -9,7 +9,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Model;
 
 import java.io.UncheckedIOException;
@@ -31,15 +31,15 @@ import java.util.stream.Stream;
 /// A SHA-256 digest of all classes that a model refers to, directly or indirectly.
 ///
 /// Nested classes and libraries are included. Debug information and the
-/// [platform][ClassIndex#isPlatform] are not. A mismatch only costs a recheck, so the digest
-/// covers more than the model classes that the other analyses read.
+/// [platform][ModelClassIndex#isPlatformClass] are not. A mismatch only costs a recheck, so the
+/// digest covers more than the model classes that the other analyses read.
 final class CodeDigest {
 
     /// Increment when the checker finds other states or verdicts for unchanged model code.
-    private static final int SEMANTICS = 1;
+    private static final int SEMANTICS_VERSION = 1;
 
     /// Members through which code can depend on more than the classes that it names.
-    private static final Pattern EXTERNAL_INPUT =
+    private static final Pattern EXTERNAL_INPUT_APIS =
             Pattern.compile(
                     String.join(
                             "|",
@@ -52,7 +52,7 @@ final class CodeDigest {
                             "java/lang/(Integer#getInteger|Long#getLong|Boolean#getBoolean)",
                             "com/google/common/(io|reflect)/"));
 
-    private static final ClassFile WITHOUT_DEBUG =
+    private static final ClassFile DEBUG_INFO_STRIPPER =
             ClassFile.of(
                     ClassFile.ConstantPoolSharingOption.NEW_POOL,
                     ClassFile.DebugElementsOption.DROP_DEBUG,
@@ -61,14 +61,16 @@ final class CodeDigest {
 
     /// The hash of one class file, and the classes that it refers to.
     ///
-    /// @param opaque true if the class file does not determine the behaviour of the class
-    private record ClassDigest(HashCode hash, List<String> references, boolean opaque) {}
+    /// @param isUncacheable true if the class file does not determine the behaviour of the class
+    private record ClassDigest(
+            HashCode hash, List<String> referencedClasses, boolean isUncacheable) {}
 
-    private static final ClassDigest MISSING =
+    private static final ClassDigest MISSING_CLASS_DIGEST =
             new ClassDigest(HashCode.fromInt(0), List.of(), false);
-    private static final ClassDigest OPAQUE = new ClassDigest(HashCode.fromInt(0), List.of(), true);
+    private static final ClassDigest UNCACHEABLE_DIGEST =
+            new ClassDigest(HashCode.fromInt(0), List.of(), true);
 
-    private static final LoadingCache<ClassLoader, Map<String, ClassDigest>> CACHE =
+    private static final LoadingCache<ClassLoader, Map<String, ClassDigest>> DIGESTS_BY_LOADER =
             CacheBuilder.newBuilder()
                     .weakKeys()
                     .build(CacheLoader.from(() -> new ConcurrentHashMap<>()));
@@ -80,59 +82,74 @@ final class CodeDigest {
         if (hasInstanceFields(model.type())) {
             return Optional.empty();
         }
-        return of(model.type().getClassLoader(), ClassIndex.roots(model));
+        return of(model.type().getClassLoader(), ModelClassIndex.rootClassNames(model));
     }
 
     /// Returns the digest of the root classes and of all classes that they refer to; empty if a
     /// root is missing, or if a class is unreadable or may read external input.
-    static Optional<String> of(ClassLoader loader, SortedSet<String> roots) {
-        var classDigests = CACHE.getUnchecked(loader);
-        var visitedClasses = new TreeSet<>(roots);
-        var queue = new ArrayDeque<>(roots);
-        var digest = Hashing.sha256().newHasher().putInt(SEMANTICS).putInt(roots.size());
-        while (!queue.isEmpty()) {
-            var name = queue.remove();
-            var classDigest = classDigests.computeIfAbsent(name, _ -> digestClass(loader, name));
-            if (classDigest.opaque || (classDigest.equals(MISSING) && roots.contains(name))) {
+    static Optional<String> of(ClassLoader loader, SortedSet<String> rootClassNames) {
+        var classDigests = DIGESTS_BY_LOADER.getUnchecked(loader);
+        var visitedClasses = new TreeSet<>(rootClassNames);
+        var pendingClassNames = new ArrayDeque<>(rootClassNames);
+        var hasher =
+                Hashing.sha256()
+                        .newHasher()
+                        .putInt(SEMANTICS_VERSION)
+                        .putInt(rootClassNames.size());
+        while (!pendingClassNames.isEmpty()) {
+            var className = pendingClassNames.remove();
+            var classDigest =
+                    classDigests.computeIfAbsent(className, _ -> digestClass(loader, className));
+            if (classDigest.isUncacheable
+                    || (classDigest.equals(MISSING_CLASS_DIGEST)
+                            && rootClassNames.contains(className))) {
                 return Optional.empty();
             }
-            digest.putString(name, UTF_8).putBytes(classDigest.hash.asBytes());
-            classDigest.references.stream().filter(visitedClasses::add).forEach(queue::add);
+            hasher.putString(className, UTF_8).putBytes(classDigest.hash.asBytes());
+            classDigest.referencedClasses.stream()
+                    .filter(visitedClasses::add)
+                    .forEach(pendingClassNames::add);
         }
-        return Optional.of(digest.hash().toString());
+        return Optional.of(hasher.hash().toString());
     }
 
-    private static boolean hasInstanceFields(Class<?> protocol) {
-        return Stream.<Class<?>>iterate(protocol, Objects::nonNull, Class::getSuperclass)
+    private static boolean hasInstanceFields(Class<?> protocolClass) {
+        return Stream.<Class<?>>iterate(protocolClass, Objects::nonNull, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    private static ClassDigest digestClass(ClassLoader loader, String name) {
+    private static ClassDigest digestClass(ClassLoader loader, String className) {
         try {
-            return ClassFiles.read(loader, name).map(CodeDigest::digestClassFile).orElse(MISSING);
+            return ClassFiles.read(loader, className)
+                    .map(CodeDigest::digestClassFile)
+                    .orElse(MISSING_CLASS_DIGEST);
         } catch (UncheckedIOException | IllegalArgumentException _) {
-            return OPAQUE;
+            return UNCACHEABLE_DIGEST;
         }
     }
 
     private static ClassDigest digestClassFile(byte[] classFile) {
-        var code =
-                WITHOUT_DEBUG.transformClass(
-                        WITHOUT_DEBUG.parse(classFile), ClassTransform.ACCEPT_ALL);
-        var classWithoutDebugInfo = WITHOUT_DEBUG.parse(code);
-        for (var entry : classWithoutDebugInfo.constantPool()) {
-            if (entry instanceof MemberRefEntry member && readsExternalInput(member)) {
-                return OPAQUE;
+        var strippedBytecode =
+                DEBUG_INFO_STRIPPER.transformClass(
+                        DEBUG_INFO_STRIPPER.parse(classFile), ClassTransform.ACCEPT_ALL);
+        var classWithoutDebugInfo = DEBUG_INFO_STRIPPER.parse(strippedBytecode);
+        for (var poolEntry : classWithoutDebugInfo.constantPool()) {
+            if (poolEntry instanceof MemberRefEntry member && readsExternalInput(member)) {
+                return UNCACHEABLE_DIGEST;
             }
         }
-        var references = ClassFiles.references(classWithoutDebugInfo);
-        references.removeIf(ClassIndex::isPlatform);
-        return new ClassDigest(Hashing.sha256().hashBytes(code), List.copyOf(references), false);
+        var referencedClasses = ClassFiles.referencedClasses(classWithoutDebugInfo);
+        referencedClasses.removeIf(ModelClassIndex::isPlatformClass);
+        return new ClassDigest(
+                Hashing.sha256().hashBytes(strippedBytecode),
+                List.copyOf(referencedClasses),
+                false);
     }
 
     private static boolean readsExternalInput(MemberRefEntry member) {
-        var name = member.owner().asInternalName() + "#" + member.name().stringValue();
-        return EXTERNAL_INPUT.matcher(name).lookingAt();
+        var qualifiedMemberName =
+                member.owner().asInternalName() + "#" + member.name().stringValue();
+        return EXTERNAL_INPUT_APIS.matcher(qualifiedMemberName).lookingAt();
     }
 }

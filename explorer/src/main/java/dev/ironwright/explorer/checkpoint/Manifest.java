@@ -8,56 +8,66 @@ import java.util.Map;
 /// The metadata of a checkpoint: the model being checked, the search's position and its
 /// counters.
 ///
-/// @param subject the properties that identify the search (see [Subject]), and its location
-/// @param request the command-line arguments, stored for use on resume
+/// @param searchProperties the properties that identify the search (see [SearchIdentity]), and
+///     its location
+/// @param commandArguments the command-line arguments, stored for use on resume
 public record Manifest(
-        Map<String, String> subject, List<String> request, Position position, Counts counts) {
+        Map<String, String> searchProperties,
+        List<String> commandArguments,
+        SearchPosition searchPosition,
+        SearchCounts counts) {
 
     public Manifest {
-        request = List.copyOf(request);
+        commandArguments = List.copyOf(commandArguments);
     }
 
     /// The valid extent of the checkpoint files, and the search's position in them. Later data
     /// is discarded on resume.
     ///
-    /// @param logEnd the length of the state log in bytes
-    /// @param chunks the number of allocated chunks
+    /// @param stateLogBytes the length of the state log in bytes
+    /// @param chunkCount the number of allocated chunks
     /// @param journalBytes the length of the journal
-    /// @param journalSum the checksum of the journal
-    /// @param level the chunks of the current level
+    /// @param journalChecksum the checksum of the journal
+    /// @param currentLevel the chunks of the current level
     /// @param depth the depth of that level, starting at 1
-    public record Position(
-            long logEnd, int chunks, long journalBytes, int journalSum, Level level, int depth) {}
+    public record SearchPosition(
+            long stateLogBytes,
+            int chunkCount,
+            long journalBytes,
+            int journalChecksum,
+            LevelChunkRange currentLevel,
+            int depth) {}
 
     /// The range of state-log chunks that form one breadth-first level.
     ///
-    /// @param start the first chunk
-    /// @param next the first unexpanded chunk
-    /// @param end the end of the range, exclusive
-    public record Level(int start, int next, int end) {}
+    /// @param startChunk the first chunk
+    /// @param nextChunk the first unexpanded chunk
+    /// @param endChunk the end of the range, exclusive
+    public record LevelChunkRange(int startChunk, int nextChunk, int endChunk) {}
 
     /// The statistics and findings stored in a checkpoint.
     ///
-    /// @param initialDistinct the number of distinct initial states
-    /// @param distinct the number of other distinct states
-    /// @param generated the number of successors generated
-    /// @param nanos the elapsed time
-    /// @param visits the use count of each transition-table row
-    /// @param fresh the number of new states per action
-    /// @param asked the number of tuples evaluated per claim
-    /// @param found the encoded violations, deadlock and goals
-    /// @param leftOut the number of states pruned per constraint; empty in older checkpoints
-    /// @param stopped the number of states blocked only by the clock bound
-    public record Counts(
-            long initialDistinct,
-            long distinct,
-            long generated,
-            long expanded,
-            long nanos,
-            ImmutableLongArray visits,
-            ImmutableLongArray fresh,
-            ImmutableLongArray asked,
-            ImmutableLongArray found,
-            ImmutableLongArray leftOut,
-            long stopped) {}
+    /// @param distinctInitialStates the number of distinct initial states
+    /// @param distinctStates the number of other distinct states
+    /// @param generatedStates the number of successors generated
+    /// @param elapsedNanos the elapsed time
+    /// @param transitionRowUseCounts the use count of each transition-table row
+    /// @param newStatesByAction the number of new states per action
+    /// @param evaluationsByClaim the number of tuples evaluated per claim
+    /// @param encodedFindings the encoded violations, deadlock and goals
+    /// @param prunedByConstraint the number of states pruned per constraint; empty in older
+    ///     checkpoints
+    /// @param clockBlockedStates the number of states blocked only by the clock bound
+    public record SearchCounts(
+            long distinctInitialStates,
+            long distinctStates,
+            long generatedStates,
+            long expandedStates,
+            long elapsedNanos,
+            ImmutableLongArray transitionRowUseCounts,
+            ImmutableLongArray newStatesByAction,
+            ImmutableLongArray evaluationsByClaim,
+            ImmutableLongArray encodedFindings,
+            ImmutableLongArray prunedByConstraint,
+            long clockBlockedStates) {}
 }

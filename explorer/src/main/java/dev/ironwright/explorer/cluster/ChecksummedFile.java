@@ -5,7 +5,7 @@ import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.store.DiskException;
-import dev.ironwright.explorer.store.Folders;
+import dev.ironwright.explorer.store.DurableFiles;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -24,52 +24,52 @@ import java.util.zip.CheckedOutputStream;
 
 /// A file that is replaced atomically and ends with a CRC-32C of its name and content.
 ///
-/// @param name the file's path relative to the folder
-record ChecksummedFile(Path folder, String name) {
+/// @param relativePath the file's path relative to the folder
+record ChecksummedFile(Path folder, String relativePath) {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
     Path path() {
-        return folder.resolve(name);
+        return folder.resolve(relativePath);
     }
 
     private CRC32C newChecksum() {
         var checksum = new CRC32C();
-        checksum.update(name.getBytes(StandardCharsets.UTF_8));
+        checksum.update(relativePath.getBytes(StandardCharsets.UTF_8));
         return checksum;
     }
 
     /// Writes the file and returns its size.
     ///
     /// @param syncToDisk whether to sync the file and its directory entry
-    long write(LevelFiles.Writing content, boolean syncToDisk) {
+    long write(LevelFiles.Writing contentWriter, boolean syncToDisk) {
         var parent = path().resolveSibling("");
-        var temporaryFile = folder.resolve(name + "." + UUID.randomUUID());
+        var temporaryFile = folder.resolve(relativePath + "." + UUID.randomUUID());
         try {
-            Folders.create(parent);
-            try (var file = Files.newOutputStream(temporaryFile)) {
-                var checksumStream = new CheckedOutputStream(file, newChecksum());
+            DurableFiles.createFolder(parent);
+            try (var fileStream = Files.newOutputStream(temporaryFile)) {
+                var checksumStream = new CheckedOutputStream(fileStream, newChecksum());
                 var out =
                         new DataOutputStream(
                                 new BufferedOutputStream(checksumStream, BUFFER_BYTES));
-                content.to(out);
+                contentWriter.to(out);
                 out.flush();
                 out.writeInt((int) checksumStream.getChecksum().getValue());
                 out.flush();
             }
             if (syncToDisk) {
-                Folders.syncFile(temporaryFile);
+                DurableFiles.syncFile(temporaryFile);
             }
-            long bytes = Files.size(temporaryFile);
+            long fileSizeBytes = Files.size(temporaryFile);
             Files.move(
                     temporaryFile,
                     path(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
             if (syncToDisk) {
-                Folders.sync(parent);
+                DurableFiles.syncFolder(parent);
             }
-            return bytes;
+            return fileSizeBytes;
         } catch (IOException e) {
             throw new DiskException("cannot write the level file " + path(), e);
         }
@@ -78,21 +78,21 @@ record ChecksummedFile(Path folder, String name) {
     /// Verifies the file, then opens its content. The stream's `available()` is zero only at the
     /// end.
     DataInputStream open() throws IOException {
-        long length = verify();
-        var content = new Content(Files.newInputStream(path()), length);
-        return new DataInputStream(new BufferedInputStream(content, BUFFER_BYTES));
+        long contentLength = verifyAndGetLength();
+        var contentStream = new ContentInputStream(Files.newInputStream(path()), contentLength);
+        return new DataInputStream(new BufferedInputStream(contentStream, BUFFER_BYTES));
     }
 
     /// The bytes before the checksum. A remote stream may report no available bytes before its
     /// end, which a reader would mistake for the last state.
-    private static final class Content extends InputStream {
+    private static final class ContentInputStream extends InputStream {
 
         private final InputStream in;
         private long remainingBytes;
 
-        Content(InputStream in, long length) {
+        ContentInputStream(InputStream in, long contentLength) {
             this.in = in;
-            remainingBytes = length;
+            remainingBytes = contentLength;
         }
 
         @Override
@@ -111,10 +111,10 @@ record ChecksummedFile(Path folder, String name) {
             if (remainingBytes == 0) {
                 return -1;
             }
-            int count = Math.min(length, available());
-            ByteStreams.readFully(in, bytes, offset, count);
-            remainingBytes -= count;
-            return count;
+            int bytesToRead = Math.min(length, available());
+            ByteStreams.readFully(in, bytes, offset, bytesToRead);
+            remainingBytes -= bytesToRead;
+            return bytesToRead;
         }
 
         @Override
@@ -126,31 +126,32 @@ record ChecksummedFile(Path folder, String name) {
     /// Returns the length of the content.
     ///
     /// @throws CheckpointException if the file is missing or damaged
-    long verify() {
+    long verifyAndGetLength() {
         try (var in = new BufferedInputStream(Files.newInputStream(path()), BUFFER_BYTES)) {
-            long length = Math.max(0, Files.size(path()) - Integer.BYTES);
-            var content = new CheckedInputStream(ByteStreams.limit(in, length), newChecksum());
-            ByteStreams.exhaust(content);
-            if (new DataInputStream(in).readInt() != (int) content.getChecksum().getValue()) {
+            long contentLength = Math.max(0, Files.size(path()) - Integer.BYTES);
+            var contentStream =
+                    new CheckedInputStream(ByteStreams.limit(in, contentLength), newChecksum());
+            ByteStreams.exhaust(contentStream);
+            if (new DataInputStream(in).readInt() != (int) contentStream.getChecksum().getValue()) {
                 throw new IOException("checksum mismatch");
             }
-            return length;
+            return contentLength;
         } catch (IOException e) {
-            throw damaged(e);
+            throw damagedError(e);
         }
     }
 
     /// Returns the stored checksum without reading the content.
-    int checksum() {
+    int readStoredChecksum() {
         try (var in = new DataInputStream(Files.newInputStream(path()))) {
             in.skipNBytes(Files.size(path()) - Integer.BYTES);
             return in.readInt();
         } catch (IOException e) {
-            throw damaged(e);
+            throw damagedError(e);
         }
     }
 
-    CheckpointException damaged(IOException cause) {
+    CheckpointException damagedError(IOException cause) {
         return new CheckpointException(
                 ("a checkpoint is damaged: the level file %s is missing, unreadable or"
                                 + " fails its checksum. Restore the file, or start a new check.")

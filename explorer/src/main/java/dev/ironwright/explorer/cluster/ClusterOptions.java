@@ -4,6 +4,6 @@ import java.util.OptionalInt;
 
 /// Specifies the cluster of a distributed search.
 ///
-/// @param master the cluster's address
-/// @param partitions the number of hash partitions; empty to derive it from the cluster's size
-public record ClusterOptions(String master, OptionalInt partitions) {}
+/// @param masterAddress the cluster's address
+/// @param partitionCount the number of hash partitions; empty to derive it from the cluster's size
+public record ClusterOptions(String masterAddress, OptionalInt partitionCount) {}

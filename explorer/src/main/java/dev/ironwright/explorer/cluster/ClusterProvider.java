@@ -11,7 +11,7 @@ import java.util.ServiceLoader;
 public interface ClusterProvider {
 
     /// Returns the first provider on the class path, if any.
-    static Optional<ClusterProvider> find() {
+    static Optional<ClusterProvider> findProvider() {
         return ServiceLoader.load(ClusterProvider.class, ClusterProvider.class.getClassLoader())
                 .findFirst();
     }
@@ -23,5 +23,5 @@ public interface ClusterProvider {
     /// but not necessarily channels, and its `toString()` is a URL that any process can resolve.
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the file system is unavailable
-    Path path(String url);
+    Path resolveUrl(String url);
 }

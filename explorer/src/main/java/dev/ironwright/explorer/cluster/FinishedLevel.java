@@ -6,34 +6,38 @@ import java.util.Map;
 /// The summary of a completed level of a distributed search, stored so that the search can
 /// resume after it.
 ///
-/// @param partitions the number of hash partitions
-/// @param nanos the elapsed search time
-public record FinishedLevel(int partitions, long nanos, List<Merged> merged) {
+/// @param partitionCount the number of hash partitions
+/// @param elapsedNanos the elapsed search time
+public record FinishedLevel(int partitionCount, long elapsedNanos, List<Merged> mergeResults) {
 
     /// Returns a copy without the model values, which are stored in a separate file.
-    public FinishedLevel withoutValues() {
+    public FinishedLevel withoutModelValues() {
         return new FinishedLevel(
-                partitions, nanos, merged.stream().map(Merged::withoutValues).toList());
+                partitionCount,
+                elapsedNanos,
+                mergeResults.stream().map(Merged::withoutModelValues).toList());
     }
 
     /// Returns the reports of all expansion tasks that contributed to this level.
-    public List<Expanded> expanded() {
-        return merged.stream().flatMap(each -> each.expanded().stream()).toList();
+    public List<Expanded> expansionReports() {
+        return mergeResults.stream()
+                .flatMap(mergeResult -> mergeResult.expanded().stream())
+                .toList();
     }
 
     /// Returns the number of new states in this level.
-    public long found() {
-        return merged.stream().mapToLong(Merged::found).sum();
+    public long newStateCount() {
+        return mergeResults.stream().mapToLong(Merged::found).sum();
     }
 
-    static Expanded withoutValues(Expanded report) {
+    static Expanded withoutModelValues(Expanded expansionReport) {
         return new Expanded(
-                report.process(),
-                report.generated(),
-                report.cells(),
-                report.coverage(),
-                report.stopped(),
-                report.sightings(),
+                expansionReport.process(),
+                expansionReport.generated(),
+                expansionReport.cells(),
+                expansionReport.coverage(),
+                expansionReport.stopped(),
+                expansionReport.sightings(),
                 Map.of());
     }
 }

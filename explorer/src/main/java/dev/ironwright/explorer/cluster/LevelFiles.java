@@ -31,18 +31,21 @@ import java.util.function.LongConsumer;
 /// @param folder the parent folder of all levels
 public record LevelFiles(Path folder) {
 
-    private static final String PRIMARY = "levels";
-    private static final String ALTERNATE = "levels.rechecked";
+    private static final String PRIMARY_FOLDER_NAME = "levels";
+    private static final String RECHECK_FOLDER_NAME = "levels.rechecked";
 
     /// Returns the level files of a checkpoint.
-    public static LevelFiles ofCheckpoint(Path checkpoint) {
-        return new LevelFiles(checkpoint.resolve(PRIMARY));
+    public static LevelFiles ofCheckpoint(Path checkpointFolder) {
+        return new LevelFiles(checkpointFolder.resolve(PRIMARY_FOLDER_NAME));
     }
 
     /// Returns the other of a checkpoint's two level folders, into which a recheck writes.
     public LevelFiles alternate() {
         return new LevelFiles(
-                folder.resolveSibling(folder.endsWith(PRIMARY) ? ALTERNATE : PRIMARY));
+                folder.resolveSibling(
+                        folder.endsWith(PRIMARY_FOLDER_NAME)
+                                ? RECHECK_FOLDER_NAME
+                                : PRIMARY_FOLDER_NAME));
     }
 
     /// Returns whether the folder of the level files exists.
@@ -50,52 +53,59 @@ public record LevelFiles(Path folder) {
         return Files.isDirectory(folder);
     }
 
-    private ChecksummedFile file(int level, String name) {
-        return new ChecksummedFile(folder, String.format(Locale.ROOT, "%05d/%s", level, name));
+    private ChecksummedFile levelFile(int searchLevel, String fileName) {
+        return new ChecksummedFile(
+                folder, String.format(Locale.ROOT, "%05d/%s", searchLevel, fileName));
     }
 
-    private ChecksummedFile file(int level, int partition, String kind) {
-        return file(level, partition + "." + kind);
+    private ChecksummedFile partitionFile(int searchLevel, int partitionIndex, String extension) {
+        return levelFile(searchLevel, partitionIndex + "." + extension);
     }
 
-    private List<ChecksummedFile> files(int level, int partitions, boolean withStates) {
-        var files = new ArrayList<>(List.of(file(level, "values"), file(level, "finished")));
-        for (int partition = 0; partition < partitions; partition++) {
-            files.add(file(level, partition, "found"));
-            files.add(file(level, partition, "left"));
-            if (withStates) {
-                files.add(file(level, partition, "states"));
+    private List<ChecksummedFile> filesOfLevel(
+            int searchLevel, int partitionCount, boolean includeStateFiles) {
+        var files =
+                new ArrayList<>(
+                        List.of(
+                                levelFile(searchLevel, "values"),
+                                levelFile(searchLevel, "finished")));
+        for (int partitionIndex = 0; partitionIndex < partitionCount; partitionIndex++) {
+            files.add(partitionFile(searchLevel, partitionIndex, "found"));
+            files.add(partitionFile(searchLevel, partitionIndex, "left"));
+            if (includeStateFiles) {
+                files.add(partitionFile(searchLevel, partitionIndex, "states"));
             }
         }
         return files;
     }
 
     /// Verifies the content of a level's files against their checksums.
-    public void verify(int level, int partitions, boolean withStates) {
-        files(level, partitions, withStates).forEach(ChecksummedFile::verify);
+    public void verify(int searchLevel, int partitionCount, boolean includeStateFiles) {
+        filesOfLevel(searchLevel, partitionCount, includeStateFiles)
+                .forEach(ChecksummedFile::verifyAndGetLength);
     }
 
     /// Returns the sum of the checksums of a level's files.
-    public long checksum(int level, int partitions, boolean withStates) {
-        return files(level, partitions, withStates).stream()
-                .mapToLong(ChecksummedFile::checksum)
+    public long checksum(int searchLevel, int partitionCount, boolean includeStateFiles) {
+        return filesOfLevel(searchLevel, partitionCount, includeStateFiles).stream()
+                .mapToLong(ChecksummedFile::readStoredChecksum)
                 .sum();
     }
 
     /// Counts a level's states by file size, which also works for files without checksums.
-    public long count(int level) {
-        var first = file(level, 0, "found");
+    public long count(int searchLevel) {
+        var firstPartitionFile = partitionFile(searchLevel, 0, "found");
         try (var files =
                 Files.newDirectoryStream(
-                        first.path().resolveSibling(""),
+                        firstPartitionFile.path().resolveSibling(""),
                         file -> String.valueOf(file.getFileName()).matches("\\d+\\.found"))) {
-            long states = 0;
+            long stateCount = 0;
             for (var file : files) {
-                states += Files.size(file) / (2 * Long.BYTES);
+                stateCount += Files.size(file) / (2 * Long.BYTES);
             }
-            return states;
+            return stateCount;
         } catch (IOException e) {
-            throw first.damaged(e);
+            throw firstPartitionFile.damagedError(e);
         }
     }
 
@@ -107,39 +117,42 @@ public record LevelFiles(Path folder) {
 
     /// Writes a file and returns its size. The file is synced to disk only if it is part of a
     /// checkpoint, because temporary files need not survive a crash.
-    private long write(ChecksummedFile file, Writing content) {
-        return file.write(content, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
+    private long writeFile(ChecksummedFile file, Writing contentWriter) {
+        return file.write(
+                contentWriter,
+                folder.endsWith(PRIMARY_FOLDER_NAME) || folder.endsWith(RECHECK_FOLDER_NAME));
     }
 
     /// Writes the states of a partition, and returns the file size.
-    public long writeStates(int level, int partition, Writing states) {
-        return write(file(level, partition, "states"), states);
+    public long writeStates(int searchLevel, int partitionIndex, Writing statesWriter) {
+        return writeFile(partitionFile(searchLevel, partitionIndex, "states"), statesWriter);
     }
 
     /// Reads the states of a partition.
-    public DataInputStream states(int level, int partition) {
+    public DataInputStream states(int searchLevel, int partitionIndex) {
         try {
-            return file(level, partition, "states").open();
+            return partitionFile(searchLevel, partitionIndex, "states").open();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /// Writes pairs of state and predecessor fingerprints, and returns the file size.
-    public long writeFound(int level, int partition, Writing pairs) {
-        return write(file(level, partition, "found"), pairs);
+    public long writeFound(int searchLevel, int partitionIndex, Writing predecessorPairsWriter) {
+        return writeFile(
+                partitionFile(searchLevel, partitionIndex, "found"), predecessorPairsWriter);
     }
 
     /// Writes the fingerprints of pruned states, and returns the file size.
-    public long writeLeftOut(int level, int partition, Writing fingerprints) {
-        return write(file(level, partition, "left"), fingerprints);
+    public long writeLeftOut(int searchLevel, int partitionIndex, Writing fingerprintsWriter) {
+        return writeFile(partitionFile(searchLevel, partitionIndex, "left"), fingerprintsWriter);
     }
 
     /// Passes every fingerprint of a partition and level to `action`, including those of pruned
     /// states.
-    public void fingerprints(int level, int partition, LongConsumer action) {
-        forEachLong(file(level, partition, "found"), 2, action);
-        forEachLong(file(level, partition, "left"), 1, action);
+    public void fingerprints(int searchLevel, int partitionIndex, LongConsumer action) {
+        forEachLong(partitionFile(searchLevel, partitionIndex, "found"), 2, action);
+        forEachLong(partitionFile(searchLevel, partitionIndex, "left"), 1, action);
     }
 
     /// Passes every `stride`-th long of a file to `action`, starting with the first.
@@ -161,13 +174,13 @@ public record LevelFiles(Path folder) {
 
     /// Returns the fingerprint of a state's predecessor, or empty if the state is not in this
     /// level.
-    public OptionalLong before(int level, int partition, long fingerprint) {
-        try (var in = file(level, partition, "found").open()) {
+    public OptionalLong before(int searchLevel, int partitionIndex, long fingerprint) {
+        try (var in = partitionFile(searchLevel, partitionIndex, "found").open()) {
             while (in.available() > 0) {
-                long state = in.readLong();
-                long predecessor = in.readLong();
-                if (state == fingerprint) {
-                    return OptionalLong.of(predecessor);
+                long stateFingerprint = in.readLong();
+                long predecessorFingerprint = in.readLong();
+                if (stateFingerprint == fingerprint) {
+                    return OptionalLong.of(predecessorFingerprint);
                 }
             }
             return OptionalLong.empty();
@@ -177,27 +190,27 @@ public record LevelFiles(Path folder) {
     }
 
     /// Writes the model values that first occur in a level.
-    public void writeValues(int level, byte[] values) {
-        var _ = write(file(level, "values"), out -> out.write(values));
+    public void writeValues(int searchLevel, byte[] serializedValues) {
+        var _ = writeFile(levelFile(searchLevel, "values"), out -> out.write(serializedValues));
     }
 
     /// Reads the data written by [#writeValues].
-    public byte[] values(int level) {
-        return bytes(level, "values");
+    public byte[] values(int searchLevel) {
+        return readLevelFile(searchLevel, "values");
     }
 
     /// Writes the summary that completes a level.
-    public void finish(int level, byte[] summary) {
-        var _ = write(file(level, "finished"), out -> out.write(summary));
+    public void finish(int searchLevel, byte[] serializedSummary) {
+        var _ = writeFile(levelFile(searchLevel, "finished"), out -> out.write(serializedSummary));
     }
 
     /// Reads the summary written by [#finish].
-    public byte[] finished(int level) {
-        return bytes(level, "finished");
+    public byte[] finished(int searchLevel) {
+        return readLevelFile(searchLevel, "finished");
     }
 
-    private byte[] bytes(int level, String name) {
-        try (var in = file(level, name).open()) {
+    private byte[] readLevelFile(int searchLevel, String fileName) {
+        try (var in = levelFile(searchLevel, fileName).open()) {
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -205,10 +218,10 @@ public record LevelFiles(Path folder) {
     }
 
     /// Deletes the states of a level that was expanded.
-    public void forgetStates(int level, int partitions) {
+    public void forgetStates(int searchLevel, int partitionCount) {
         try {
-            for (int partition = 0; partition < partitions; partition++) {
-                Files.deleteIfExists(file(level, partition, "states").path());
+            for (int partitionIndex = 0; partitionIndex < partitionCount; partitionIndex++) {
+                Files.deleteIfExists(partitionFile(searchLevel, partitionIndex, "states").path());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -28,7 +28,7 @@ public record LevelTask(
 
     /// Returns the level files of the search.
     public LevelFiles files() {
-        return new LevelFiles(Locations.path(folder));
+        return new LevelFiles(CheckpointLocations.toPath(folder));
     }
 
     /// Returns the partition that owns a state.

@@ -16,12 +16,12 @@ import java.util.List;
 public record Merged(
         long found, List<Long> byAction, List<Long> leftOut, long bytes, List<Expanded> expanded) {
 
-    Merged withoutValues() {
+    Merged withoutModelValues() {
         return new Merged(
                 found,
                 byAction,
                 leftOut,
                 bytes,
-                expanded.stream().map(FinishedLevel::withoutValues).toList());
+                expanded.stream().map(FinishedLevel::withoutModelValues).toList());
     }
 }

@@ -5,6 +5,7 @@ import java.io.Serializable;
 /// A serialized block of states, or of statistics, sent to the process that merges a partition
 /// of a distributed search.
 ///
-/// @param to the destination partition
+/// @param targetPartition the destination partition
 @SuppressWarnings("ArrayRecordComponent")
-public record PartitionData(int to, boolean states, byte[] content) implements Serializable {}
+public record PartitionData(int targetPartition, boolean containsStates, byte[] serializedContent)
+        implements Serializable {}

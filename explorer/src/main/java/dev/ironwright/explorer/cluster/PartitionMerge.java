@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.cluster;
 
-import dev.ironwright.explorer.store.HeapSet;
+import dev.ironwright.explorer.store.HeapFingerprintSet;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -17,130 +17,154 @@ import java.util.List;
 public final class PartitionMerge {
 
     /// The number of states at which a block is written.
-    private static final int BLOCK_STATES = 1 << 16;
+    private static final int STATES_PER_BLOCK = 1 << 16;
 
     private final LevelTask task;
-    private final int partition;
-    private final HeapSet earlierLevels;
-    private final HeapSet nextLevel;
-    private final ValueCoding coding;
-    private final long[] byAction;
-    private final long[] leftOut;
+    private final int partitionIndex;
+    private final HeapFingerprintSet earlierFingerprints;
+    private final HeapFingerprintSet nextLevelFingerprints;
+    private final ValueCoding valueCoding;
+    private final long[] newStatesByAction;
+    private final long[] prunedByConstraint;
     private final List<Expanded> expansionResults = new ArrayList<>();
     private long newStateCount;
 
     /// The visited fingerprints of one partition.
     ///
-    /// @param earlierLevels the fingerprints up to the level being expanded
-    /// @param nextLevel receives the fingerprints of the next level
-    public record VisitedSets(HeapSet earlierLevels, HeapSet nextLevel) {}
+    /// @param earlierFingerprints the fingerprints up to the level being expanded
+    /// @param nextLevelFingerprints receives the fingerprints of the next level
+    public record VisitedSets(
+            HeapFingerprintSet earlierFingerprints, HeapFingerprintSet nextLevelFingerprints) {}
 
     public PartitionMerge(
             LevelTask task,
-            int partition,
+            int partitionIndex,
             VisitedSets visitedSets,
-            ValueCoding coding,
-            int actions,
-            int constraints) {
+            ValueCoding valueCoding,
+            int actionCount,
+            int constraintCount) {
         this.task = task;
-        this.partition = partition;
-        earlierLevels = visitedSets.earlierLevels;
-        nextLevel = visitedSets.nextLevel;
-        this.coding = coding;
-        byAction = new long[actions + 1];
-        leftOut = new long[constraints];
+        this.partitionIndex = partitionIndex;
+        earlierFingerprints = visitedSets.earlierFingerprints;
+        nextLevelFingerprints = visitedSets.nextLevelFingerprints;
+        this.valueCoding = valueCoding;
+        newStatesByAction = new long[actionCount + 1];
+        prunedByConstraint = new long[constraintCount];
     }
 
     /// Writes the files of the partition in the next level.
-    public Merged write(Iterator<PartitionData> incomingData) {
-        var nestedBytes = new long[1];
-        long bytes =
+    public Merged mergeAndWriteFiles(Iterator<PartitionData> incomingData) {
+        var otherFilesBytes = new long[1];
+        long fileSizeBytes =
                 task.files()
                         .writeLeftOut(
                                 task.level() + 1,
-                                partition,
-                                prunedOut -> nestedBytes[0] = write(incomingData, prunedOut));
+                                partitionIndex,
+                                prunedStatesOut ->
+                                        otherFilesBytes[0] =
+                                                writePredecessorFile(
+                                                        incomingData, prunedStatesOut));
         return new Merged(
                 newStateCount,
-                Arrays.stream(byAction).boxed().toList(),
-                Arrays.stream(leftOut).boxed().toList(),
-                bytes + nestedBytes[0],
+                Arrays.stream(newStatesByAction).boxed().toList(),
+                Arrays.stream(prunedByConstraint).boxed().toList(),
+                fileSizeBytes + otherFilesBytes[0],
                 expansionResults);
     }
 
-    private long write(Iterator<PartitionData> incomingData, DataOutputStream prunedOut) {
-        var nestedBytes = new long[1];
-        long bytes =
+    private long writePredecessorFile(
+            Iterator<PartitionData> incomingData, DataOutputStream prunedStatesOut) {
+        var otherFilesBytes = new long[1];
+        long fileSizeBytes =
                 task.files()
                         .writeFound(
                                 task.level() + 1,
-                                partition,
-                                pairs -> nestedBytes[0] = write(incomingData, prunedOut, pairs));
-        return bytes + nestedBytes[0];
+                                partitionIndex,
+                                predecessorsOut ->
+                                        otherFilesBytes[0] =
+                                                writeStatesFile(
+                                                        incomingData,
+                                                        prunedStatesOut,
+                                                        predecessorsOut));
+        return fileSizeBytes + otherFilesBytes[0];
     }
 
-    private long write(
+    private long writeStatesFile(
             Iterator<PartitionData> incomingData,
-            DataOutputStream prunedOut,
-            DataOutputStream pairs) {
+            DataOutputStream prunedStatesOut,
+            DataOutputStream predecessorsOut) {
         return task.files()
                 .writeStates(
                         task.level() + 1,
-                        partition,
-                        states -> merge(incomingData, new Outputs(states, pairs, prunedOut)));
+                        partitionIndex,
+                        statesOut ->
+                                mergeIncomingData(
+                                        incomingData,
+                                        new OutputStreams(
+                                                statesOut, predecessorsOut, prunedStatesOut)));
     }
 
-    private record Outputs(
-            DataOutputStream states, DataOutputStream pairs, DataOutputStream leftOut) {}
+    private record OutputStreams(
+            DataOutputStream statesOut,
+            DataOutputStream predecessorsOut,
+            DataOutputStream prunedStatesOut) {}
 
-    private void merge(Iterator<PartitionData> incomingData, Outputs out) throws IOException {
+    private void mergeIncomingData(
+            Iterator<PartitionData> incomingData, OutputStreams outputStreams) throws IOException {
         var newStates = new StateBlock();
         while (incomingData.hasNext()) {
-            var data = incomingData.next();
-            if (data.states()) {
-                add(read(data.content()), newStates, out);
-                if (newStates.size() >= BLOCK_STATES) {
-                    out.states.write(newStates.toBytes());
+            var partitionData = incomingData.next();
+            if (partitionData.containsStates()) {
+                addUnvisitedStates(
+                        deserializeBlock(partitionData.serializedContent()),
+                        newStates,
+                        outputStreams);
+                if (newStates.size() >= STATES_PER_BLOCK) {
+                    outputStreams.statesOut.write(newStates.toBytes());
                     newStates = new StateBlock();
                 }
             } else {
-                expansionResults.add(coding.read(data.content(), Expanded.class));
+                expansionResults.add(
+                        valueCoding.deserialize(partitionData.serializedContent(), Expanded.class));
             }
         }
         if (newStates.size() > 0) {
-            out.states.write(newStates.toBytes());
+            outputStreams.statesOut.write(newStates.toBytes());
         }
     }
 
-    private static StateBlock read(byte[] content) {
-        try (var in = new DataInputStream(new ByteArrayInputStream(content))) {
+    private static StateBlock deserializeBlock(byte[] serializedBlock) {
+        try (var in = new DataInputStream(new ByteArrayInputStream(serializedBlock))) {
             return StateBlock.read(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void add(StateBlock block, StateBlock target, Outputs out) throws IOException {
-        var adder = target.adder(block.names());
-        var state = new int[block.width()];
-        for (var chunk : block.chunks()) {
+    private void addUnvisitedStates(
+            StateBlock incomingBlock, StateBlock targetBlock, OutputStreams outputStreams)
+            throws IOException {
+        var stateAdder = targetBlock.newStateAdder(incomingBlock.keyMapping());
+        var state = new int[incomingBlock.slotCount()];
+        for (var chunk : incomingBlock.chunks()) {
             for (int i = 0; i < chunk.size(); i++) {
                 long fingerprint = chunk.fingerprint(i);
-                if (!earlierLevels.contains(fingerprint) && nextLevel.add(fingerprint)) {
-                    chunk.get(i, state, state.length);
-                    var origin = block.names().name(0, state[0]);
-                    if (StateOrigin.isPruned(origin)) {
-                        countPruned(StateOrigin.constraints(origin));
-                        out.leftOut.writeLong(fingerprint);
+                if (!earlierFingerprints.contains(fingerprint)
+                        && nextLevelFingerprints.add(fingerprint)) {
+                    chunk.unpackState(i, state, state.length);
+                    var originTag = incomingBlock.keyMapping().portableKeyOf(0, state[0]);
+                    if (StateOrigin.isPruned(originTag)) {
+                        countPrunedState(StateOrigin.violatedConstraintBits(originTag));
+                        outputStreams.prunedStatesOut.writeLong(fingerprint);
                     } else {
                         newStateCount++;
-                        byAction[StateOrigin.action(origin)]++;
-                        out.pairs.writeLong(fingerprint);
-                        out.pairs.writeLong(chunk.predecessor(i));
-                        adder.add(
+                        newStatesByAction[StateOrigin.actionIndexPlusOne(originTag)]++;
+                        outputStreams.predecessorsOut.writeLong(fingerprint);
+                        outputStreams.predecessorsOut.writeLong(chunk.encodedPredecessorOf(i));
+                        stateAdder.add(
                                 fingerprint,
-                                chunk.predecessor(i),
-                                chunk.asleep(i),
+                                chunk.encodedPredecessorOf(i),
+                                chunk.sleepSetOf(i),
                                 state,
                                 state.length);
                     }
@@ -149,9 +173,9 @@ public final class PartitionMerge {
         }
     }
 
-    private void countPruned(long constraints) {
-        for (int i = 0; i < leftOut.length; i++) {
-            leftOut[i] += constraints >>> i & 1;
+    private void countPrunedState(long violatedConstraintBits) {
+        for (int i = 0; i < prunedByConstraint.length; i++) {
+            prunedByConstraint[i] += violatedConstraintBits >>> i & 1;
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.ironwright.explorer.cluster;
 
 import com.google.common.primitives.ImmutableLongArray;
 
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -24,169 +24,186 @@ public final class StateBlock {
 
     /// Maps the slots and value ids of a process, or of another block, to process-independent
     /// identifiers.
-    public interface Names {
+    public interface PortableKeyMapping {
 
         /// Returns the process-independent column of the slot at an index.
-        int column(int index);
+        int portableColumnOf(int slotIndex);
 
         /// Returns the process-independent name of a value id in the slot at an index.
-        ImmutableLongArray name(int index, int id);
+        ImmutableLongArray portableKeyOf(int slotIndex, int valueId);
     }
 
     /// The dictionary of values for one component of the state vector. Number 0 denotes an
     /// empty value, such as an unused channel.
-    private static final class Column {
-        final int number;
-        final List<ImmutableLongArray> names = new ArrayList<>();
-        final Map<ImmutableLongArray, Integer> numberOfName = new HashMap<>();
+    private static final class ColumnDictionary {
+        final int portableColumn;
+        final List<ImmutableLongArray> portableKeys = new ArrayList<>();
+        final Map<ImmutableLongArray, Integer> valueCodeByKey = new HashMap<>();
 
-        Column(int number) {
-            this.number = number;
-            numberOf(ImmutableLongArray.of());
+        ColumnDictionary(int portableColumn) {
+            this.portableColumn = portableColumn;
+            internKey(ImmutableLongArray.of());
         }
 
-        int numberOf(ImmutableLongArray name) {
-            var existingNumber = numberOfName.putIfAbsent(name, names.size());
-            if (existingNumber == null) {
-                names.add(name);
-                return names.size() - 1;
+        int internKey(ImmutableLongArray portableKey) {
+            var existingValueCode = valueCodeByKey.putIfAbsent(portableKey, portableKeys.size());
+            if (existingValueCode == null) {
+                portableKeys.add(portableKey);
+                return portableKeys.size() - 1;
             }
-            return existingNumber;
+            return existingValueCode;
         }
     }
 
-    private static final PackedLayout EMPTY = new PackedLayout(new int[0]);
+    private static final PackedLayout EMPTY_LAYOUT = new PackedLayout(new int[0]);
 
-    private final List<Column> columns = new ArrayList<>();
-    private final Map<Integer, Integer> indexOfColumn = new HashMap<>();
-    private final List<Chunk> chunks = new ArrayList<>();
-    private int[] state = new int[16];
-    private int size;
+    private final List<ColumnDictionary> columnDictionaries = new ArrayList<>();
+    private final Map<Integer, Integer> slotByPortableColumn = new HashMap<>();
+    private final List<StateChunk> chunks = new ArrayList<>();
+    private int[] stateBuffer = new int[16];
+    private int stateCount;
 
     /// Returns the number of states.
     public int size() {
-        return size;
+        return stateCount;
     }
 
     /// Returns the states, encoded with this block's dictionary.
-    public List<Chunk> chunks() {
+    public List<StateChunk> chunks() {
         return chunks;
     }
 
     /// Returns the number of slots in each state.
-    public int width() {
-        return columns.size();
+    public int slotCount() {
+        return columnDictionaries.size();
     }
 
     /// Returns the mapping from this block's numbers to process-independent names.
-    public Names names() {
-        return new Names() {
+    public PortableKeyMapping keyMapping() {
+        return new PortableKeyMapping() {
             @Override
-            public int column(int index) {
-                return columns.get(index).number;
+            public int portableColumnOf(int slotIndex) {
+                return columnDictionaries.get(slotIndex).portableColumn;
             }
 
             @Override
-            public ImmutableLongArray name(int index, int id) {
-                return columns.get(index).names.get(id);
+            public ImmutableLongArray portableKeyOf(int slotIndex, int valueId) {
+                return columnDictionaries.get(slotIndex).portableKeys.get(valueId);
             }
         };
     }
 
     /// Returns all names that occur in the column at an index.
-    public List<ImmutableLongArray> namesAt(int index) {
-        return columns.get(index).names;
+    public List<ImmutableLongArray> portableKeysAt(int slotIndex) {
+        return columnDictionaries.get(slotIndex).portableKeys;
     }
 
-    private int indexOf(int column) {
-        return indexOfColumn.computeIfAbsent(
-                column,
+    private int findOrAddColumn(int portableColumn) {
+        return slotByPortableColumn.computeIfAbsent(
+                portableColumn,
                 _ -> {
-                    columns.add(new Column(column));
-                    if (columns.size() > state.length) {
-                        state = Arrays.copyOf(state, 2 * state.length);
+                    columnDictionaries.add(new ColumnDictionary(portableColumn));
+                    if (columnDictionaries.size() > stateBuffer.length) {
+                        stateBuffer = Arrays.copyOf(stateBuffer, 2 * stateBuffer.length);
                     }
-                    return columns.size() - 1;
+                    return columnDictionaries.size() - 1;
                 });
     }
 
     /// Adds states from one process or block to this block, caching the translation of their
     /// ids.
-    public final class Adder {
+    public final class StateAdder {
 
-        private final Names names;
-        private int[] columnOfSlot = new int[0];
+        private final PortableKeyMapping keyMapping;
+        private int[] blockSlotBySourceSlot = new int[0];
 
         /// This block's number plus 1 for each slot and id, or 0 if none is assigned yet.
-        private int[][] numbers = new int[0][];
+        private int[][] valueCodesBySlot = new int[0][];
 
-        private Adder(Names names) {
-            this.names = names;
+        private StateAdder(PortableKeyMapping keyMapping) {
+            this.keyMapping = keyMapping;
         }
 
         /// Adds a state.
         ///
-        /// @param from the fingerprint of its predecessor
+        /// @param predecessorFingerprint the fingerprint of its predecessor
         ///
         /// @param sleepSet its sleep set: a bit for each host whose steps need not be explored
         ///
-        /// @param slotsInUse the number of slots in `ids`; the remaining slots are empty
-        public void add(long fingerprint, long from, long sleepSet, int[] ids, int slotsInUse) {
-            if (slotsInUse > columnOfSlot.length) {
+        /// @param slotsInUse the number of slots in `valueIds`; the remaining slots are empty
+        public void add(
+                long fingerprint,
+                long predecessorFingerprint,
+                long sleepSet,
+                int[] valueIds,
+                int slotsInUse) {
+            if (slotsInUse > blockSlotBySourceSlot.length) {
                 addSlots(slotsInUse);
             }
-            Arrays.fill(state, 0, columns.size(), 0);
-            for (int index = 0; index < slotsInUse; index++) {
-                int id = ids[index];
-                var cachedNumbers = numbers[index];
-                int number = id < cachedNumbers.length ? cachedNumbers[id] : 0;
-                state[columnOfSlot[index]] = (number == 0 ? learn(index, id) : number) - 1;
+            Arrays.fill(stateBuffer, 0, columnDictionaries.size(), 0);
+            for (int slotIndex = 0; slotIndex < slotsInUse; slotIndex++) {
+                int valueId = valueIds[slotIndex];
+                var cachedValueCodes = valueCodesBySlot[slotIndex];
+                int valueCodePlusOne =
+                        valueId < cachedValueCodes.length ? cachedValueCodes[valueId] : 0;
+                stateBuffer[blockSlotBySourceSlot[slotIndex]] =
+                        (valueCodePlusOne == 0
+                                        ? assignValueCode(slotIndex, valueId)
+                                        : valueCodePlusOne)
+                                - 1;
             }
-            put(fingerprint, sleepSet);
-            chunks.getLast().reached(from);
-            size++;
+            appendBufferedState(fingerprint, sleepSet);
+            chunks.getLast().setLastPredecessor(predecessorFingerprint);
+            stateCount++;
         }
 
         private void addSlots(int slotsInUse) {
-            int oldLength = columnOfSlot.length;
-            columnOfSlot = Arrays.copyOf(columnOfSlot, slotsInUse);
-            numbers = Arrays.copyOf(numbers, slotsInUse);
-            for (int index = oldLength; index < slotsInUse; index++) {
-                columnOfSlot[index] = indexOf(names.column(index));
-                numbers[index] = new int[4];
+            int oldLength = blockSlotBySourceSlot.length;
+            blockSlotBySourceSlot = Arrays.copyOf(blockSlotBySourceSlot, slotsInUse);
+            valueCodesBySlot = Arrays.copyOf(valueCodesBySlot, slotsInUse);
+            for (int slotIndex = oldLength; slotIndex < slotsInUse; slotIndex++) {
+                blockSlotBySourceSlot[slotIndex] =
+                        findOrAddColumn(keyMapping.portableColumnOf(slotIndex));
+                valueCodesBySlot[slotIndex] = new int[4];
             }
         }
 
-        private int learn(int index, int id) {
-            var cachedNumbers = numbers[index];
-            if (id >= cachedNumbers.length) {
-                cachedNumbers =
-                        Arrays.copyOf(cachedNumbers, Math.max(2 * cachedNumbers.length, id + 1));
-                numbers[index] = cachedNumbers;
+        private int assignValueCode(int slotIndex, int valueId) {
+            var cachedValueCodes = valueCodesBySlot[slotIndex];
+            if (valueId >= cachedValueCodes.length) {
+                cachedValueCodes =
+                        Arrays.copyOf(
+                                cachedValueCodes,
+                                Math.max(2 * cachedValueCodes.length, valueId + 1));
+                valueCodesBySlot[slotIndex] = cachedValueCodes;
             }
-            cachedNumbers[id] =
-                    columns.get(columnOfSlot[index]).numberOf(names.name(index, id)) + 1;
-            return cachedNumbers[id];
+            cachedValueCodes[valueId] =
+                    columnDictionaries
+                                    .get(blockSlotBySourceSlot[slotIndex])
+                                    .internKey(keyMapping.portableKeyOf(slotIndex, valueId))
+                            + 1;
+            return cachedValueCodes[valueId];
         }
     }
 
     /// Returns an adder for the states of one process or of one other block.
-    public Adder adder(Names names) {
-        return new Adder(names);
+    public StateAdder newStateAdder(PortableKeyMapping keyMapping) {
+        return new StateAdder(keyMapping);
     }
 
-    private void put(long fingerprint, long sleepSet) {
-        int slots = columns.size();
+    private void appendBufferedState(long fingerprint, long sleepSet) {
+        int slotCount = columnDictionaries.size();
         if (chunks.isEmpty()) {
-            chunks.add(new Chunk(0, EMPTY));
+            chunks.add(new StateChunk(0, EMPTY_LAYOUT));
         }
-        if (!chunks.getLast().add(fingerprint, sleepSet, state, slots)) {
-            var widerLayout = chunks.getLast().layout().widenedFor(state, slots, sleepSet);
+        if (!chunks.getLast().tryAddState(fingerprint, sleepSet, stateBuffer, slotCount)) {
+            var widerLayout =
+                    chunks.getLast().layout().widenedFor(stateBuffer, slotCount, sleepSet);
             if (chunks.getLast().size() == 0) {
                 chunks.removeLast();
             }
-            chunks.add(new Chunk(0, widerLayout));
-            if (!chunks.getLast().add(fingerprint, sleepSet, state, slots)) {
+            chunks.add(new StateChunk(0, widerLayout));
+            if (!chunks.getLast().tryAddState(fingerprint, sleepSet, stateBuffer, slotCount)) {
                 throw new IllegalStateException(
                         "a state does not fit the bit layout that was widened for it");
             }
@@ -197,23 +214,23 @@ public final class StateBlock {
     public byte[] toBytes() {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
-            out.writeInt(size);
-            out.writeInt(columns.size());
-            for (var column : columns) {
-                out.writeInt(column.number);
-                out.writeInt(column.names.size());
-                for (var name : column.names) {
-                    out.writeInt(name.length());
-                    for (int i = 0; i < name.length(); i++) {
-                        out.writeLong(name.get(i));
+            out.writeInt(stateCount);
+            out.writeInt(columnDictionaries.size());
+            for (var column : columnDictionaries) {
+                out.writeInt(column.portableColumn);
+                out.writeInt(column.portableKeys.size());
+                for (var portableKey : column.portableKeys) {
+                    out.writeInt(portableKey.length());
+                    for (int i = 0; i < portableKey.length(); i++) {
+                        out.writeLong(portableKey.get(i));
                     }
                 }
             }
             out.writeInt(chunks.size());
             for (var chunk : chunks) {
-                var record = chunk.toBytes();
-                out.writeInt(record.length);
-                out.write(record);
+                var chunkBytes = chunk.toBytes();
+                out.writeInt(chunkBytes.length);
+                out.write(chunkBytes);
             }
         } catch (IOException e) {
             throw new AssertionError(e);
@@ -226,24 +243,24 @@ public final class StateBlock {
     /// @throws dev.ironwright.explorer.store.DamageException if a checksum does not match
     public static StateBlock read(DataInputStream in) throws IOException {
         var block = new StateBlock();
-        int size = in.readInt();
-        int columns = in.readInt();
-        for (int i = 0; i < columns; i++) {
-            var column = block.columns.get(block.indexOf(in.readInt()));
-            int names = in.readInt();
-            for (int j = 0; j < names; j++) {
+        int stateCount = in.readInt();
+        int columnCount = in.readInt();
+        for (int i = 0; i < columnCount; i++) {
+            var column = block.columnDictionaries.get(block.findOrAddColumn(in.readInt()));
+            int keyCount = in.readInt();
+            for (int j = 0; j < keyCount; j++) {
                 var hashes = new long[in.readInt()];
                 for (int k = 0; k < hashes.length; k++) {
                     hashes[k] = in.readLong();
                 }
-                column.numberOf(ImmutableLongArray.copyOf(hashes));
+                column.internKey(ImmutableLongArray.copyOf(hashes));
             }
         }
-        int chunks = in.readInt();
-        for (int i = 0; i < chunks; i++) {
-            block.chunks.add(Chunk.of(in.readNBytes(in.readInt())));
+        int chunkCount = in.readInt();
+        for (int i = 0; i < chunkCount; i++) {
+            block.chunks.add(StateChunk.fromBytes(in.readNBytes(in.readInt())));
         }
-        block.size = size;
+        block.stateCount = stateCount;
         return block;
     }
 }

@@ -10,28 +10,28 @@ public final class StateOrigin {
 
     /// Returns the tag of a state that an action produced.
     ///
-    /// @param action the action's index in the model, or -1 if no action produced the state
-    public static ImmutableLongArray found(int action) {
-        return ImmutableLongArray.of(action + 1);
+    /// @param actionIndex the action's index in the model, or -1 if no action produced the state
+    public static ImmutableLongArray tagForAction(int actionIndex) {
+        return ImmutableLongArray.of(actionIndex + 1);
     }
 
     /// Returns the tag of a pruned state.
     ///
-    /// @param constraints a bit set of the indexes of the violated constraints
-    public static ImmutableLongArray leftOut(long constraints) {
-        return ImmutableLongArray.of(0, constraints);
+    /// @param violatedConstraintBits a bit set of the indexes of the violated constraints
+    public static ImmutableLongArray tagForPrunedState(long violatedConstraintBits) {
+        return ImmutableLongArray.of(0, violatedConstraintBits);
     }
 
-    static boolean isPruned(ImmutableLongArray origin) {
-        return origin.length() == 2;
+    static boolean isPruned(ImmutableLongArray originTag) {
+        return originTag.length() == 2;
     }
 
     /// Returns the index of the tag's action plus 1, or 0 if no action produced the state.
-    static int action(ImmutableLongArray origin) {
-        return (int) origin.get(0);
+    static int actionIndexPlusOne(ImmutableLongArray originTag) {
+        return (int) originTag.get(0);
     }
 
-    static long constraints(ImmutableLongArray origin) {
-        return origin.get(1);
+    static long violatedConstraintBits(ImmutableLongArray originTag) {
+        return originTag.get(1);
     }
 }

@@ -63,11 +63,11 @@ public final class ValueCoding {
     private record Written(Class<?> type, @Nullable Object[] components) implements Serializable {
 
         static Written of(Record value) {
-            var values =
+            var componentValues =
                     Records.components(value.getClass()).stream()
                             .map(it -> Records.get(it, value))
                             .toArray();
-            return new Written(value.getClass(), values);
+            return new Written(value.getClass(), componentValues);
         }
 
         /// Reconstructs the record when this proxy is deserialized.
@@ -103,22 +103,22 @@ public final class ValueCoding {
         }
     }
 
-    private final class Output extends ObjectOutputStream {
+    private final class ValueOutputStream extends ObjectOutputStream {
 
-        Output(OutputStream out) throws IOException {
+        ValueOutputStream(OutputStream out) throws IOException {
             super(out);
             enableReplaceObject(true);
         }
 
         @Override
         protected Object replaceObject(Object value) throws IOException {
-            var constant =
+            var constantField =
                     classLoader.equals(value.getClass().getClassLoader())
                                     && !(value instanceof Enum<?>)
-                            ? equivalence.comparedConstant(value)
+                            ? equivalence.identityComparedConstant(value)
                             : null;
-            if (constant != null) {
-                return new Constant(constant.getDeclaringClass(), constant.getName());
+            if (constantField != null) {
+                return new Constant(constantField.getDeclaringClass(), constantField.getName());
             }
             return switch (value) {
                 case Written _, Perhaps _, Constant _ -> value;
@@ -129,27 +129,27 @@ public final class ValueCoding {
         }
     }
 
-    private final class Input extends ObjectInputStream {
+    private final class ValueInputStream extends ObjectInputStream {
 
-        Input(InputStream in) throws IOException {
+        ValueInputStream(InputStream in) throws IOException {
             super(in);
-            setObjectInputFilter(ValueCoding.this::filter);
+            setObjectInputFilter(ValueCoding.this::checkClassAllowed);
         }
 
         @Override
-        protected Class<?> resolveClass(ObjectStreamClass description)
+        protected Class<?> resolveClass(ObjectStreamClass classDescriptor)
                 throws IOException, ClassNotFoundException {
             try {
-                return Class.forName(description.getName(), false, classLoader);
+                return Class.forName(classDescriptor.getName(), false, classLoader);
             } catch (ClassNotFoundException _) {
-                return super.resolveClass(description); // int.class and the like
+                return super.resolveClass(classDescriptor); // int.class and the like
             }
         }
     }
 
     /// Restricts deserialization to the classes of the model and of Ironwright, and to the
     /// value and collection classes of the supported libraries.
-    private ObjectInputFilter.Status filter(ObjectInputFilter.FilterInfo info) {
+    private ObjectInputFilter.Status checkClassAllowed(ObjectInputFilter.FilterInfo info) {
         var type = info.serialClass();
         if (type == null) {
             return ObjectInputFilter.Status.UNDECIDED;
@@ -158,7 +158,7 @@ public final class ValueCoding {
             type = type.getComponentType();
         }
         var packageName = type.getPackageName();
-        boolean allowed =
+        boolean isClassAllowed =
                 type.isPrimitive()
                         || Objects.equals(type.getClassLoader(), classLoader)
                         || packageName.matches("java\\.(lang|util|math|time)")
@@ -166,25 +166,27 @@ public final class ValueCoding {
                         || packageName.equals("com.google.common.primitives")
                         || packageName.equals("org.pcollections")
                         || packageName.startsWith("dev.ironwright.");
-        return allowed ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
+        return isClassAllowed
+                ? ObjectInputFilter.Status.ALLOWED
+                : ObjectInputFilter.Status.REJECTED;
     }
 
     /// Serializes a value.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if it contains an object that
     /// is not serializable
-    public byte[] write(Object value) {
+    public byte[] serialize(Object value) {
         var bytes = new ByteArrayOutputStream();
-        try (var out = new Output(bytes)) {
+        try (var out = new ValueOutputStream(bytes)) {
             out.writeObject(value);
         } catch (NotSerializableException e) {
-            var type = String.valueOf(e.getMessage());
+            var className = String.valueOf(e.getMessage());
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
-                            new Mistake.Site(type, "", 0, Optional.empty(), Optional.empty()),
+                            new Mistake.Site(className, "", 0, Optional.empty(), Optional.empty()),
                             "cannot send a value to other cluster processes, because"
                                     + " its class is not serializable: "
-                                    + type,
+                                    + className,
                             "Make it a record, or let it implement Serializable.")
                     .asException();
         } catch (IOException e) {
@@ -194,8 +196,8 @@ public final class ValueCoding {
     }
 
     /// Deserializes a value.
-    public <T> T read(byte[] bytes, Class<T> type) {
-        try (var in = new Input(new ByteArrayInputStream(bytes))) {
+    public <T> T deserialize(byte[] bytes, Class<T> type) {
+        try (var in = new ValueInputStream(new ByteArrayInputStream(bytes))) {
             return type.cast(in.readObject());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 /// Evaluates steps without the transition tables, for the parts of a state whose values rarely
-/// repeat. [DirectPolicy] selects those parts, and [DirectSteps] evaluates the steps.
+/// repeat. [SlotInterningPolicy] selects those parts, and [UncachedStepEvaluator] evaluates the
+/// steps.
 @NullMarked
 package dev.ironwright.explorer.direct;
 

@@ -13,29 +13,34 @@ public final class Conditions {
 
     private final Environment environment;
     private final boolean[] hostIsUp;
-    private final int[] ticks;
-    private final boolean @Nullable [][] receivesFrom;
-    private final boolean[] mayCrash;
+    private final int[] clockTicksByHost;
+    private final boolean @Nullable [][] hostReceivesFrom;
+    private final boolean[] hostMayCrash;
 
     Conditions(Environment environment, List<HostId> hosts) {
         this.environment = environment;
         hostIsUp = new boolean[hosts.size()];
-        ticks = new int[hosts.size()];
-        receivesFrom = environment.groups().isEmpty() ? null : connectivity(environment, hosts);
-        mayCrash = new boolean[hosts.size()];
-        var crashes = environment.left().crashes();
-        for (int host = 0; host < hosts.size(); host++) {
-            hostIsUp[host] = environment.isUp(hosts.get(host));
-            ticks[host] = environment.clock(hosts.get(host)).tick();
-            mayCrash[host] = hostIsUp[host] && crashes.getOrDefault(hosts.get(host).role(), 0) > 0;
+        clockTicksByHost = new int[hosts.size()];
+        hostReceivesFrom =
+                environment.groups().isEmpty() ? null : connectivityMatrix(environment, hosts);
+        hostMayCrash = new boolean[hosts.size()];
+        var remainingCrashesByRole = environment.left().crashes();
+        for (int hostIndex = 0; hostIndex < hosts.size(); hostIndex++) {
+            hostIsUp[hostIndex] = environment.isUp(hosts.get(hostIndex));
+            clockTicksByHost[hostIndex] = environment.clock(hosts.get(hostIndex)).tick();
+            hostMayCrash[hostIndex] =
+                    hostIsUp[hostIndex]
+                            && remainingCrashesByRole.getOrDefault(hosts.get(hostIndex).role(), 0)
+                                    > 0;
         }
     }
 
-    private static boolean[][] connectivity(Environment environment, List<HostId> hosts) {
+    private static boolean[][] connectivityMatrix(Environment environment, List<HostId> hosts) {
         var connections = new boolean[hosts.size()][hosts.size()];
-        for (int to = 0; to < connections.length; to++) {
-            for (int from = 0; from < connections.length; from++) {
-                connections[to][from] = environment.connects(hosts.get(from), hosts.get(to));
+        for (int receiverIndex = 0; receiverIndex < connections.length; receiverIndex++) {
+            for (int senderIndex = 0; senderIndex < connections.length; senderIndex++) {
+                connections[receiverIndex][senderIndex] =
+                        environment.connects(hosts.get(senderIndex), hosts.get(receiverIndex));
             }
         }
         return connections;
@@ -45,23 +50,25 @@ public final class Conditions {
         return environment;
     }
 
-    /// Returns true if the host is running and its clock matches `tick`, which may be
-    /// [Ticks#ANY].
-    public boolean acts(int host, int tick) {
-        return hostIsUp[host] && (tick == Ticks.ANY || ticks[host] == tick);
+    /// Returns true if the host is running and its clock matches `requiredTick`, which may be
+    /// [ActionTicks#ANY_TICK].
+    public boolean acts(int hostIndex, int requiredTick) {
+        return hostIsUp[hostIndex]
+                && (requiredTick == ActionTicks.ANY_TICK
+                        || clockTicksByHost[hostIndex] == requiredTick);
     }
 
-    public boolean isUp(int host) {
-        return hostIsUp[host];
+    public boolean isUp(int hostIndex) {
+        return hostIsUp[hostIndex];
     }
 
     /// Returns true unless a partition blocks packets from one host to the other.
-    public boolean connects(int from, int to) {
-        return receivesFrom == null || receivesFrom[to][from];
+    public boolean connects(int senderIndex, int receiverIndex) {
+        return hostReceivesFrom == null || hostReceivesFrom[receiverIndex][senderIndex];
     }
 
     /// Returns true if the host is running and its role's crash budget is not exhausted.
-    public boolean mayCrash(int host) {
-        return mayCrash[host];
+    public boolean mayCrash(int hostIndex) {
+        return hostMayCrash[hostIndex];
     }
 }

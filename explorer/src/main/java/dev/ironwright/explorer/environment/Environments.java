@@ -28,8 +28,8 @@ public final class Environments {
 
     private final Instance instance;
     private final Faults faults;
-    private final Interner values = new Interner("environment");
-    private volatile Conditions[] conditions = new Conditions[16];
+    private final Interner interner = new Interner("environment");
+    private volatile Conditions[] lookupsById = new Conditions[16];
 
     /// A restart, partition change or clock tick, and the resulting environment state.
     public record Next(Step.Environmental step, Environment after) {}
@@ -48,55 +48,64 @@ public final class Environments {
         return Environment.initial(instance.setup().faults(), instance.hosts());
     }
 
-    public Environment value(int id) {
-        return conditions[id].environment();
+    public Environment value(int environmentId) {
+        return lookupsById[environmentId].environment();
     }
 
-    public int id(Environment value) {
-        int before = values.size();
-        int id = values.id(value);
-        if (id == before) {
-            if (id == conditions.length) {
-                conditions = Arrays.copyOf(conditions, 2 * id);
+    public int id(Environment environment) {
+        int sizeBefore = interner.size();
+        int environmentId = interner.id(environment);
+        if (environmentId == sizeBefore) {
+            if (environmentId == lookupsById.length) {
+                lookupsById = Arrays.copyOf(lookupsById, 2 * environmentId);
             }
-            conditions[id] = new Conditions(value, instance.hosts());
+            lookupsById[environmentId] = new Conditions(environment, instance.hosts());
         }
-        return id;
+        return environmentId;
     }
 
-    public Conditions at(int id) {
-        return conditions[id];
+    public Conditions at(int environmentId) {
+        return lookupsById[environmentId];
     }
 
-    public long word(int id) {
-        return values.word(id);
+    public long word(int environmentId) {
+        return interner.word(environmentId);
     }
 
     /// Returns the enabled steps that involve only the environment: restarts, partition changes
     /// and ticks.
-    public List<Next> after(Environment current) {
+    public List<Next> after(Environment environment) {
         var successors = new ArrayList<Next>();
-        for (var host : current.down()) {
-            var stillDown = ImmutableSet.copyOf(Sets.difference(current.down(), Set.of(host)));
-            var next =
-                    new Environment(current.left(), stillDown, current.groups(), current.clocks());
-            successors.add(new Next(new Step.Restart(host), next));
+        for (var host : environment.down()) {
+            var hostsStillDown =
+                    ImmutableSet.copyOf(Sets.difference(environment.down(), Set.of(host)));
+            var nextEnvironment =
+                    new Environment(
+                            environment.left(),
+                            hostsStillDown,
+                            environment.groups(),
+                            environment.clocks());
+            successors.add(new Next(new Step.Restart(host), nextEnvironment));
         }
-        if (!current.groups().isEmpty()) {
+        if (!environment.groups().isEmpty()) {
             var healedEnvironment =
-                    new Environment(current.left(), current.down(), Set.of(), current.clocks());
+                    new Environment(
+                            environment.left(), environment.down(), Set.of(), environment.clocks());
             successors.add(new Next(new Step.Heal(), healedEnvironment));
-        } else if (current.left().partitions() > 0) {
-            new Partitions(instance.hosts(), faults.kinds())
-                    .all()
-                    .forEach(groups -> successors.add(partition(current, groups)));
+        } else if (environment.left().partitions() > 0) {
+            new NetworkPartitions(instance.hosts(), faults.kinds())
+                    .allPartitions()
+                    .forEach(partitionGroups ->
+                            successors.add(partitionTransition(environment, partitionGroups)));
         }
-        faults.clocks().ifPresent(clocks -> successors.addAll(ticks(current, clocks)));
+        faults.clocks()
+                .ifPresent(clocks -> successors.addAll(tickTransitions(environment, clocks)));
         return successors;
     }
 
-    private static Next partition(Environment current, Set<Set<HostId>> groups) {
-        var remainingBudget = current.left();
+    private static Next partitionTransition(
+            Environment environment, Set<Set<HostId>> partitionGroups) {
+        var remainingBudget = environment.left();
         var reducedBudget =
                 new Budget(
                         remainingBudget.crashes(),
@@ -104,25 +113,27 @@ public final class Environments {
                         remainingBudget.duplicates(),
                         remainingBudget.partitions() - 1);
         return new Next(
-                new Step.Partition(groups),
-                new Environment(reducedBudget, current.down(), groups, current.clocks()));
+                new Step.Partition(partitionGroups),
+                new Environment(
+                        reducedBudget, environment.down(), partitionGroups, environment.clocks()));
     }
 
-    private List<Next> ticks(Environment current, Faults.Clocks clocks) {
+    private List<Next> tickTransitions(Environment environment, Faults.Clocks clocks) {
         var successors = new ArrayList<Next>();
-        int slowestTick = current.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
+        int slowestTick =
+                environment.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
         for (var host : instance.hosts()) {
-            int tick = current.clock(host).tick() + 1;
-            if (tick <= clocks.last() && tick - slowestTick <= clocks.skew()) {
-                var advancedClocks = new LinkedHashMap<>(current.clocks());
-                advancedClocks.put(host, new Clock(tick));
+            int nextTick = environment.clock(host).tick() + 1;
+            if (nextTick <= clocks.last() && nextTick - slowestTick <= clocks.skew()) {
+                var advancedClocks = new LinkedHashMap<>(environment.clocks());
+                advancedClocks.put(host, new Clock(nextTick));
                 successors.add(
                         new Next(
                                 new Step.Tick(host),
                                 new Environment(
-                                        current.left(),
-                                        current.down(),
-                                        current.groups(),
+                                        environment.left(),
+                                        environment.down(),
+                                        environment.groups(),
                                         advancedClocks)));
             }
         }
@@ -130,51 +141,67 @@ public final class Environments {
     }
 
     /// Returns the environment after a host crashes.
-    public static Environment crashed(Environment current, HostId host) {
-        var crashes = ImmutableMap.<String, Integer>builder();
-        current.left()
+    public static Environment crashed(Environment environment, HostId host) {
+        var remainingCrashesByRole = ImmutableMap.<String, Integer>builder();
+        environment
+                .left()
                 .crashes()
-                .forEach((role, left) ->
-                        crashes.put(role, role.equals(host.role()) ? left - 1 : left));
-        var remainingBudget = current.left();
+                .forEach((roleName, remainingCrashes) ->
+                        remainingCrashesByRole.put(
+                                roleName,
+                                roleName.equals(host.role())
+                                        ? remainingCrashes - 1
+                                        : remainingCrashes));
+        var remainingBudget = environment.left();
         var reducedBudget =
                 new Budget(
-                        crashes.buildOrThrow(),
+                        remainingCrashesByRole.buildOrThrow(),
                         remainingBudget.drops(),
                         remainingBudget.duplicates(),
                         remainingBudget.partitions());
-        var crashedHosts = ImmutableSet.<HostId>builder().addAll(current.down()).add(host).build();
-        return new Environment(reducedBudget, crashedHosts, current.groups(), current.clocks());
+        var crashedHosts =
+                ImmutableSet.<HostId>builder().addAll(environment.down()).add(host).build();
+        return new Environment(
+                reducedBudget, crashedHosts, environment.groups(), environment.clocks());
     }
 
     /// Returns the environment after a packet is dropped.
-    public static Environment dropped(Environment current) {
-        var left = current.left();
+    public static Environment dropped(Environment environment) {
+        var remainingBudget = environment.left();
         return withBudget(
-                current,
-                new Budget(left.crashes(), left.drops() - 1, left.duplicates(), left.partitions()));
+                environment,
+                new Budget(
+                        remainingBudget.crashes(),
+                        remainingBudget.drops() - 1,
+                        remainingBudget.duplicates(),
+                        remainingBudget.partitions()));
     }
 
     /// Returns the environment after a packet is duplicated.
-    public static Environment doubled(Environment current) {
-        var left = current.left();
+    public static Environment doubled(Environment environment) {
+        var remainingBudget = environment.left();
         return withBudget(
-                current,
-                new Budget(left.crashes(), left.drops(), left.duplicates() - 1, left.partitions()));
+                environment,
+                new Budget(
+                        remainingBudget.crashes(),
+                        remainingBudget.drops(),
+                        remainingBudget.duplicates() - 1,
+                        remainingBudget.partitions()));
     }
 
-    private static Environment withBudget(Environment current, Budget remainingBudget) {
-        return new Environment(remainingBudget, current.down(), current.groups(), current.clocks());
+    private static Environment withBudget(Environment environment, Budget remainingBudget) {
+        return new Environment(
+                remainingBudget, environment.down(), environment.groups(), environment.clocks());
     }
 
     /// Returns the crash specification of each role that can crash, by role name.
     public Map<String, Faults.Crashes<?>> crashing() {
-        var byRole = new LinkedHashMap<String, Faults.Crashes<?>>();
+        var crashSpecsByRole = new LinkedHashMap<String, Faults.Crashes<?>>();
         for (var role : instance.setup().roles()) {
             faults.crashes().stream()
-                    .filter(each -> each.state() == role.state() && each.most() > 0)
-                    .forEach(each -> byRole.put(role.name(), each));
+                    .filter(crashSpec -> crashSpec.state() == role.state() && crashSpec.most() > 0)
+                    .forEach(crashSpec -> crashSpecsByRole.put(role.name(), crashSpec));
         }
-        return byRole;
+        return crashSpecsByRole;
     }
 }

@@ -8,7 +8,7 @@ import com.google.common.collect.Ordering;
 import com.google.common.collect.Streams;
 import com.google.common.collect.Table;
 
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
@@ -36,12 +36,12 @@ import java.util.stream.Stream;
 /// Treats two values as the same state if they are equal and the model's code cannot
 /// distinguish them.
 ///
-/// Equal values can still differ in an [Aspect], such as iteration order. The bytecode is
+/// Equal values can still differ in an [HiddenProperty], such as iteration order. The bytecode is
 /// analyzed only when the search encounters such a pair. Thread-safe.
 @SuppressWarnings("ReferenceEquality")
 public final class StateEquivalence extends Equivalence<Object> {
 
-    private static final ClassValue<Map<Set<String>, StateEquivalence>> CACHE =
+    private static final ClassValue<Map<Set<String>, StateEquivalence>> INSTANCES_BY_PROTOCOL =
             new ClassValue<>() {
                 @Override
                 protected Map<Set<String>, StateEquivalence> computeValue(Class<?> type) {
@@ -50,29 +50,32 @@ public final class StateEquivalence extends Equivalence<Object> {
             };
 
     /// Distinguishes values in every aspect but identity, whether or not a model observes it.
-    public static final StateEquivalence STRICT = new StateEquivalence(Object.class, Set.of());
+    public static final StateEquivalence STRICT_EQUIVALENCE =
+            new StateEquivalence(Object.class, Set.of());
 
-    private final Class<?> protocol;
-    private final Supplier<CodeIndex> code;
-    private final Map<Query, Boolean> observationCache = new ConcurrentHashMap<>();
-    private final Map<Class<?>, List<Field>> constants = new ConcurrentHashMap<>();
-    private volatile boolean hasDistinguished;
+    private final Class<?> protocolClass;
+    private final Supplier<BytecodeIndex> bytecodeIndex;
+    private final Map<ObservationQuery, Boolean> observationCache = new ConcurrentHashMap<>();
+    private final Map<Class<?>, List<Field>> constantFieldsByType = new ConcurrentHashMap<>();
+    private volatile boolean hasSplitEqualValues;
 
     /// The cache key for whether model code observes a hidden property of a field.
     ///
     /// @param field null for a collection that is an element of another container
-    private record Query(@Nullable Field field, Aspect aspect) {}
+    private record ObservationQuery(@Nullable Field field, HiddenProperty hiddenProperty) {}
 
-    private StateEquivalence(Class<?> protocol, Set<String> roots) {
-        this.protocol = protocol;
-        code = Suppliers.memoize(() -> new CodeIndex(protocol, roots));
+    private StateEquivalence(Class<?> protocolClass, Set<String> rootClassNames) {
+        this.protocolClass = protocolClass;
+        bytecodeIndex = Suppliers.memoize(() -> new BytecodeIndex(protocolClass, rootClassNames));
     }
 
     /// Returns the equivalence for the states and messages of a model.
     public static StateEquivalence of(Model model) {
-        var roots = ClassIndex.roots(model);
-        return CACHE.get(model.type())
-                .computeIfAbsent(roots, _ -> new StateEquivalence(model.type(), roots));
+        var rootClassNames = ModelClassIndex.rootClassNames(model);
+        return INSTANCES_BY_PROTOCOL
+                .get(model.type())
+                .computeIfAbsent(
+                        rootClassNames, _ -> new StateEquivalence(model.type(), rootClassNames));
     }
 
     @Override
@@ -81,107 +84,119 @@ public final class StateEquivalence extends Equivalence<Object> {
     }
 
     @Override
-    protected boolean doEquivalent(Object a, Object b) {
-        if (!a.equals(b)) {
+    protected boolean doEquivalent(Object left, Object right) {
+        if (!left.equals(right)) {
             return false;
         }
-        if (indistinguishable(a, b, null)) {
+        if (areIndistinguishable(left, right, null)) {
             return true;
         }
-        hasDistinguished = true;
+        hasSplitEqualValues = true;
         return false;
     }
 
     /// Returns true once two equal values were found not to be equivalent.
-    public boolean hasDistinguished() {
-        return hasDistinguished;
+    public boolean hasSplitEqualValues() {
+        return hasSplitEqualValues;
     }
 
     /// Returns true if instances of a record are equivalent exactly if their components are.
-    public boolean comparesComponents(Class<?> record) {
-        return GeneratedMembers.areUnchanged(record)
-                && constants.computeIfAbsent(record, this::constantsOf).stream()
-                        .noneMatch(constant ->
-                                record.isInstance(ValueOrder.read(constant, null))
-                                        && isObserved(constant, Aspect.IDENTITY));
+    public boolean isComparedByComponents(Class<?> recordClass) {
+        return RecordMemberInspector.hasDefaultMembers(recordClass)
+                && constantFieldsByType
+                        .computeIfAbsent(recordClass, this::constantFieldsOf)
+                        .stream()
+                        .noneMatch(constantField ->
+                                recordClass.isInstance(ValueOrder.read(constantField, null))
+                                        && isObservedByModel(
+                                                constantField, HiddenProperty.IDENTITY));
     }
 
     /// Returns true if the model can observe nothing about a set or map except its contents.
     ///
     /// @param field the field that holds it, or null if another container does
-    public boolean comparesContents(Object container, @Nullable Field field) {
-        var elements = Objects.requireNonNull(elements(container));
-        if (comparator(container) != null && isObserved(field, Aspect.COMPARATOR)) {
+    public boolean isComparedByContents(Object container, @Nullable Field field) {
+        var elements = Objects.requireNonNull(elementsOrNull(container));
+        if (comparatorClassOf(container) != null
+                && isObservedByModel(field, HiddenProperty.COMPARATOR)) {
             return false;
         }
-        boolean sorted = container instanceof SortedSet<?> || container instanceof SortedMap<?, ?>;
+        boolean isSortedContainer =
+                container instanceof SortedSet<?> || container instanceof SortedMap<?, ?>;
         return elements.size() < 2
-                || sorted && ValueOrder.isSorted(elements)
-                || !hasOwnOrder(container, elements)
-                || !isObserved(field, Aspect.ORDER);
+                || isSortedContainer && ValueOrder.isSorted(elements)
+                || !hasHistoryDependentOrder(container, elements)
+                || !isObservedByModel(field, HiddenProperty.ORDER);
     }
 
-    /// Returns true if the model's code cannot tell `a` and `b` apart, for example by
+    /// Returns true if the model's code cannot tell `left` and `right` apart, for example by
     /// iteration order. The two values are already known to be equal.
     ///
     /// @param field the field that holds the values, or null if there is none
-    private boolean indistinguishable(
-            @Nullable Object a, @Nullable Object b, @Nullable Field field) {
-        if (a == b || a == null || b == null) {
-            return a == b;
+    private boolean areIndistinguishable(
+            @Nullable Object left, @Nullable Object right, @Nullable Field field) {
+        if (left == right || left == null || right == null) {
+            return left == right;
         }
-        if (a instanceof Record) {
-            return sameFields(a, b);
+        if (left instanceof Record) {
+            return haveEquivalentFields(left, right);
         }
-        if (a instanceof Number || a instanceof String) {
+        if (left instanceof Number || left instanceof String) {
             return true;
         }
-        if (a instanceof Optional<?> x && b instanceof Optional<?> y) {
-            return indistinguishable(x.orElse(null), y.orElse(null), null);
+        if (left instanceof Optional<?> leftValue && right instanceof Optional<?> rightValue) {
+            return areIndistinguishable(leftValue.orElse(null), rightValue.orElse(null), null);
         }
-        if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
-            return indistinguishable(x.getKey(), y.getKey(), null)
-                    && indistinguishable(x.getValue(), y.getValue(), null);
+        if (left instanceof Map.Entry<?, ?> leftValue
+                && right instanceof Map.Entry<?, ?> rightValue) {
+            return areIndistinguishable(leftValue.getKey(), rightValue.getKey(), null)
+                    && areIndistinguishable(leftValue.getValue(), rightValue.getValue(), null);
         }
-        var first = elements(a);
-        var second = elements(b);
-        if (first == null || second == null) {
-            return ClassIndex.isKnownLibrary(a.getClass().getName()) || sameFields(a, b);
+        var leftElements = elementsOrNull(left);
+        var rightElements = elementsOrNull(right);
+        if (leftElements == null || rightElements == null) {
+            return ModelClassIndex.isKnownLibrary(left.getClass().getName())
+                    || haveEquivalentFields(left, right);
         }
-        if (comparator(a) != comparator(b) && isObserved(field, Aspect.COMPARATOR)) {
+        if (comparatorClassOf(left) != comparatorClassOf(right)
+                && isObservedByModel(field, HiddenProperty.COMPARATOR)) {
             return false;
         }
-        if (a instanceof List<?> || Iterables.elementsEqual(first, second)) {
-            var secondIterator = second.iterator();
-            for (var element : first) {
-                if (!indistinguishable(element, secondIterator.next(), null)) {
+        if (left instanceof List<?> || Iterables.elementsEqual(leftElements, rightElements)) {
+            var rightIterator = rightElements.iterator();
+            for (var element : leftElements) {
+                if (!areIndistinguishable(element, rightIterator.next(), null)) {
                     return false;
                 }
             }
             return true;
         }
-        if ((hasOwnOrder(a, first) || hasOwnOrder(b, second)) && isObserved(field, Aspect.ORDER)) {
+        if ((hasHistoryDependentOrder(left, leftElements)
+                        || hasHistoryDependentOrder(right, rightElements))
+                && isObservedByModel(field, HiddenProperty.ORDER)) {
             return false;
         }
-        var counterparts = new HashMap<Object, Object>();
-        second.forEach(element -> counterparts.put(element, element));
-        return first.stream()
-                .allMatch(element -> indistinguishable(element, counterparts.get(element), null));
+        var equalRightElements = new HashMap<Object, Object>();
+        rightElements.forEach(element -> equalRightElements.put(element, element));
+        return leftElements.stream()
+                .allMatch(element ->
+                        areIndistinguishable(element, equalRightElements.get(element), null));
     }
 
-    private boolean sameFields(Object a, Object b) {
-        if (a.getClass() != b.getClass()) {
+    private boolean haveEquivalentFields(Object left, Object right) {
+        if (left.getClass() != right.getClass()) {
             return false;
         }
-        if (comparedConstant(a) != null || comparedConstant(b) != null) {
+        if (identityComparedConstant(left) != null || identityComparedConstant(right) != null) {
             return false;
         }
-        for (var field : ValueOrder.fields(a.getClass())) {
-            var x = ValueOrder.read(field, a);
-            var y = ValueOrder.read(field, b);
-            if (Objects.deepEquals(x, y)
-                    ? !indistinguishable(x, y, field)
-                    : Modifier.isFinal(field.getModifiers()) && isObserved(field, Aspect.VALUE)) {
+        for (var field : ValueOrder.fields(left.getClass())) {
+            var leftValue = ValueOrder.read(field, left);
+            var rightValue = ValueOrder.read(field, right);
+            if (Objects.deepEquals(leftValue, rightValue)
+                    ? !areIndistinguishable(leftValue, rightValue, field)
+                    : Modifier.isFinal(field.getModifiers())
+                            && isObservedByModel(field, HiddenProperty.VALUE)) {
                 return false;
             }
         }
@@ -189,10 +204,12 @@ public final class StateEquivalence extends Equivalence<Object> {
     }
 
     /// Returns the static field that holds this very object, if the model compares it with `==`.
-    public @Nullable Field comparedConstant(Object value) {
-        for (var constant : constants.computeIfAbsent(value.getClass(), this::constantsOf)) {
-            if (ValueOrder.read(constant, null) == value && isObserved(constant, Aspect.IDENTITY)) {
-                return constant;
+    public @Nullable Field identityComparedConstant(Object value) {
+        for (var constantField :
+                constantFieldsByType.computeIfAbsent(value.getClass(), this::constantFieldsOf)) {
+            if (ValueOrder.read(constantField, null) == value
+                    && isObservedByModel(constantField, HiddenProperty.IDENTITY)) {
+                return constantField;
             }
         }
         return null;
@@ -201,32 +218,35 @@ public final class StateEquivalence extends Equivalence<Object> {
     /// Returns the classes whose static fields may hold constants of the model. For a built-in
     /// protocol, returns only the protocol class, because scanning its bytecode for other
     /// classes would slow down every start.
-    private Stream<Class<?>> constantOwners() {
-        if (this == STRICT || protocol.getClassLoader() == getClass().getClassLoader()) {
-            return Stream.of(protocol);
+    private Stream<Class<?>> classesWithConstants() {
+        if (this == STRICT_EQUIVALENCE
+                || protocolClass.getClassLoader() == getClass().getClassLoader()) {
+            return Stream.of(protocolClass);
         }
-        var index = code.get();
-        synchronized (index) {
-            return index.constantOwners().stream().flatMap(this::load);
+        var codeIndex = bytecodeIndex.get();
+        synchronized (codeIndex) {
+            return codeIndex.classesWithConstants().stream().flatMap(this::tryLoadClass);
         }
     }
 
-    private Stream<Class<?>> load(String name) {
+    private Stream<Class<?>> tryLoadClass(String className) {
         try {
-            var owner = Class.forName(name, false, protocol.getClassLoader());
-            var _ = owner.getDeclaredFields();
-            return Stream.of(owner);
+            var ownerClass = Class.forName(className, false, protocolClass.getClassLoader());
+            var _ = ownerClass.getDeclaredFields();
+            return Stream.of(ownerClass);
         } catch (ClassNotFoundException | LinkageError _) {
             return Stream.empty(); // A library class whose optional dependencies are absent.
         }
     }
 
     /// Returns the static fields that can hold a value of this type.
-    private List<Field> constantsOf(Class<?> type) {
+    private List<Field> constantFieldsOf(Class<?> type) {
         return Streams.<Class<?>>concat(
-                        Stream.of(type), Arrays.stream(type.getInterfaces()), constantOwners())
+                        Stream.of(type),
+                        Arrays.stream(type.getInterfaces()),
+                        classesWithConstants())
                 .distinct()
-                .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
+                .flatMap(ownerClass -> Arrays.stream(ownerClass.getDeclaredFields()))
                 .filter(field ->
                         Modifier.isStatic(field.getModifiers())
                                 && field.getType().isAssignableFrom(type)
@@ -234,16 +254,18 @@ public final class StateEquivalence extends Equivalence<Object> {
                 .toList();
     }
 
-    private boolean isObserved(@Nullable Field field, Aspect aspect) {
-        if (this == STRICT) {
-            return aspect != Aspect.IDENTITY;
+    private boolean isObservedByModel(@Nullable Field field, HiddenProperty hiddenProperty) {
+        if (this == STRICT_EQUIVALENCE) {
+            return hiddenProperty != HiddenProperty.IDENTITY;
         }
         return observationCache.computeIfAbsent(
-                new Query(field, aspect),
-                _ -> new ValueFlow(code.get(), aspect, field).isObserved());
+                new ObservationQuery(field, hiddenProperty),
+                _ ->
+                        new ObservationFlowAnalysis(bytecodeIndex.get(), hiddenProperty, field)
+                                .isObservedByModel());
     }
 
-    private static @Nullable Collection<?> elements(Object value) {
+    private static @Nullable Collection<?> elementsOrNull(Object value) {
         return switch (value) {
             case Collection<?> collection -> collection;
             case Map<?, ?> map -> map.entrySet();
@@ -255,7 +277,7 @@ public final class StateEquivalence extends Equivalence<Object> {
 
     /// Returns true if a collection's iteration order is not determined by its elements. The
     /// arbitrary order of a JDK hash collection from outside the model is ignored.
-    private static boolean hasOwnOrder(Object value, Collection<?> elements) {
+    private static boolean hasHistoryDependentOrder(Object value, Collection<?> elements) {
         return !value.getClass().getName().startsWith("java.")
                         && !(value instanceof StableSet<?> || value instanceof StableMap<?, ?>)
                 || ValueOrder.hasOwnOrder(elements);
@@ -264,7 +286,7 @@ public final class StateEquivalence extends Equivalence<Object> {
     /// Returns the class of a sorted collection's comparator, or null for natural order.
     /// Comparators are compared by class because lambdas do not implement `equals`: otherwise
     /// each new lambda instance would create a new state.
-    private static @Nullable Class<?> comparator(Object value) {
+    private static @Nullable Class<?> comparatorClassOf(Object value) {
         Object comparator =
                 switch (value) {
                     case SortedSet<?> set -> set.comparator();

@@ -19,92 +19,92 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Writers must hold the lock on the transition tables. Lookups need no lock.
 public final class Interner {
 
-    private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
-    private final GrowingArray<Object> values = new GrowingArray<>();
-    private final Set<Long> usedWords = new HashSet<>();
-    private final Map<Integer, Long> originalWords = new ConcurrentHashMap<>();
+    private final Map<Object, Integer> idsByValue = new ConcurrentHashMap<>();
+    private final AppendOnlyArray<Object> valuesById = new AppendOnlyArray<>();
+    private final Set<Long> usedHashes = new HashSet<>();
+    private final Map<Integer, Long> originalHashesById = new ConcurrentHashMap<>();
     private final Equivalence<Object> equivalence;
-    private final String slot;
-    private final long salt;
+    private final String slotName;
+    private final long hashSalt;
     private volatile long[] valueHashes = new long[16];
 
-    /// @param slot a name that salts the hashes, so that a value hashes differently in each
+    /// @param slotName a name that salts the hashes, so that a value hashes differently in each
     ///   slot
-    public Interner(String slot) {
-        this(slot, Equivalence.equals());
+    public Interner(String slotName) {
+        this(slotName, Equivalence.equals());
     }
 
     /// @param equivalence decides which values share an id
-    public Interner(String slot, Equivalence<Object> equivalence) {
+    public Interner(String slotName, Equivalence<Object> equivalence) {
         this.equivalence = equivalence;
-        this.slot = slot;
-        salt = StableHash.of(slot);
+        this.slotName = slotName;
+        hashSalt = StableHash.of(slotName);
     }
 
     /// Returns the id of a value, assigning one if necessary.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if the value is null or mutable
     public int id(@Nullable Object value) {
-        var key = equivalence.wrap(value);
-        var existingId = ids.get(key);
+        var wrappedValue = equivalence.wrap(value);
+        var existingId = idsByValue.get(wrappedValue);
         if (existingId != null) {
             return existingId;
         }
         if (value == null) {
             throw Mistake.malformed(
                     Interner.class,
-                    "a state or message is null in " + slot,
+                    "a state or message is null in " + slotName,
                     "Initialize the value, or use Optional if it can be absent.");
         }
-        int id = values.size();
-        long valueHash = uniqueWord(id, wordOf(value));
+        int id = valuesById.size();
+        long valueHash = reserveUniqueHash(id, saltedHashOf(value));
         if (id == valueHashes.length) {
             valueHashes = Arrays.copyOf(valueHashes, 2 * id);
         }
         valueHashes[id] = valueHash;
-        values.add(value);
-        ids.put(key, id);
+        valuesById.add(value);
+        idsByValue.put(wrappedValue, id);
         return id;
     }
 
     /// Returns the id of a value, or [PairMap#ABSENT] if it has none yet.
     public int find(@Nullable Object value) {
-        return ids.getOrDefault(equivalence.wrap(value), PairMap.ABSENT);
+        return idsByValue.getOrDefault(equivalence.wrap(value), PairMap.ABSENT);
     }
 
-    private long wordOf(Object value) {
+    private long saltedHashOf(Object value) {
         return wordOfHash(StableHash.of(value));
     }
 
     /// Returns the word of a value with this [StableHash], unless that hash collides.
     public long wordOfHash(long hash) {
-        return StableHash.mix(salt ^ hash);
+        return StableHash.mix(hashSalt ^ hash);
     }
 
     /// Returns true if different values have had the same hash.
     public boolean hasCollisions() {
-        return !originalWords.isEmpty();
+        return !originalHashesById.isEmpty();
     }
 
     /// Returns `preferredHash` if no other value has that hash, and otherwise rehashes until
     /// it finds an unused one. Two values with the same hash would merge distinct states.
-    private long uniqueWord(int id, long preferredHash) {
+    private long reserveUniqueHash(int id, long preferredHash) {
         long valueHash = preferredHash;
-        while (!usedWords.add(valueHash)) {
+        while (!usedHashes.add(valueHash)) {
             valueHash = StableHash.mix(valueHash + 1);
-            originalWords.put(id, preferredHash);
+            originalHashesById.put(id, preferredHash);
         }
         return valueHash;
     }
 
     /// Returns the value with the given id.
     public Object value(int id) {
-        return values.get(id);
+        return valuesById.get(id);
     }
 
     /// Returns all values, indexed by id.
     public List<Object> values() {
-        return values.toList();
+        return valuesById.toList();
     }
 
     public long word(int id) {
@@ -113,10 +113,11 @@ public final class Interner {
 
     /// Returns true if the value still has the hash that it had when it was interned.
     public boolean unchanged(int id) {
-        return originalWords.getOrDefault(id, valueHashes[id]) == wordOf(values.get(id));
+        return originalHashesById.getOrDefault(id, valueHashes[id])
+                == saltedHashOf(valuesById.get(id));
     }
 
     public int size() {
-        return values.size();
+        return valuesById.size();
     }
 }

@@ -30,21 +30,21 @@ import java.util.regex.Pattern;
 /// SplitMix64 finaliser (Steele, Lea and Flood, OOPSLA 2014).
 public final class StableHash {
 
-    static final long NULL = 0x6E756C6CL;
-    static final long EMPTY_LIST = 7;
-    static final long EMPTY_SET = 11;
-    static final long EMPTY_MAP = 13;
+    static final long NULL_HASH = 0x6E756C6CL;
+    static final long EMPTY_LIST_HASH = 7;
+    static final long EMPTY_SET_HASH = 11;
+    static final long EMPTY_MAP_HASH = 13;
 
-    static final ClassValue<Shape> SHAPES =
+    static final ClassValue<HashingStrategy> STRATEGY_BY_CLASS =
             new ClassValue<>() {
                 @Override
-                protected Shape computeValue(Class<?> type) {
-                    return Shape.of(type);
+                protected HashingStrategy computeValue(Class<?> type) {
+                    return HashingStrategy.of(type);
                 }
             };
 
     /// The classes whose `hashCode` is different for every value.
-    static final Set<Class<?>> INJECTIVE_HASH_CODE =
+    static final Set<Class<?>> INJECTIVE_HASH_CODE_TYPES =
             Set.of(
                     Integer.class,
                     Short.class,
@@ -53,63 +53,64 @@ public final class StableHash {
                     Boolean.class,
                     Float.class);
 
-    private static final Pattern IMMUTABLE_OF_COLLECTIONS =
+    private static final Pattern JDK_IMMUTABLE_CLASS_NAMES =
             Pattern.compile("java\\.util\\.Collections\\$(Empty|Singleton|Unmodifiable|Copies).*");
 
     private StableHash() {}
 
     /// The hashing strategy for the instances of a class.
-    sealed interface Shape {
+    sealed interface HashingStrategy {
 
-        record OfRecord(long name, ImmutableList<RecordComponent> components) implements Shape {}
+        record OfRecord(long classNameHash, ImmutableList<RecordComponent> components)
+                implements HashingStrategy {}
 
-        record Ordered() implements Shape {}
+        record OfOrderedCollection() implements HashingStrategy {}
 
-        record Unordered() implements Shape {}
+        record OfUnorderedCollection() implements HashingStrategy {}
 
-        record OfMap() implements Shape {}
+        record OfMap() implements HashingStrategy {}
 
-        record OfMultimap() implements Shape {}
+        record OfMultimap() implements HashingStrategy {}
 
-        record OfOptional() implements Shape {}
+        record OfOptional() implements HashingStrategy {}
 
         /// Hashes all 64 bits of a `Long` or `Double`, which `hashCode` would fold to 32.
-        record SixtyFourBit(long name) implements Shape {}
+        record OfLongOrDouble(long classNameHash) implements HashingStrategy {}
 
         /// Hashes a JDK value by its string form, because its `hashCode` collides too often.
-        record ByString(long name) implements Shape {}
+        record ByStringForm(long classNameHash) implements HashingStrategy {}
 
         /// Hashes a value with the value-based `hashCode` of its class.
-        record ByHashCode(long name) implements Shape {}
+        record ByHashCode(long classNameHash) implements HashingStrategy {}
 
-        record OfEnum(long name) implements Shape {}
+        record OfEnum(long classNameHash) implements HashingStrategy {}
 
-        record Text() implements Shape {}
+        record OfString() implements HashingStrategy {}
 
-        record Unsupported(Mistake mistake) implements Shape {}
+        record Unsupported(Mistake modelError) implements HashingStrategy {}
 
-        static Shape of(Class<?> type) {
+        static HashingStrategy of(Class<?> type) {
             if (type.isRecord()) {
                 var components = type.getRecordComponents();
                 Arrays.stream(components).forEach(c -> c.getAccessor().setAccessible(true));
-                return new OfRecord(text(type.getName()), ImmutableList.copyOf(components));
+                return new OfRecord(hashString(type.getName()), ImmutableList.copyOf(components));
             }
             if (type == String.class) {
-                return new Text();
+                return new OfString();
             }
             if (Enum.class.isAssignableFrom(type)) {
-                return new OfEnum(text(enumTypeOf(type).getName()));
+                return new OfEnum(hashString(enumTypeOf(type).getName()));
             }
             if (type == Optional.class) {
                 return new OfOptional();
             }
             if (type.isArray() || hashesByIdentity(type)) {
-                return unsupported(type);
+                return unsupportedStrategy(type);
             }
             if (isContainer(type)) {
-                return isImmutable(type) ? containerShape(type) : unsupported(type);
+                return isImmutable(type) ? containerStrategy(type) : unsupportedStrategy(type);
             }
-            return scalarShape(type);
+            return scalarStrategy(type);
         }
 
         private static boolean isContainer(Class<?> type) {
@@ -124,17 +125,17 @@ public final class StableHash {
             return type.isEnum() ? type : type.getSuperclass();
         }
 
-        private static Shape scalarShape(Class<?> type) {
-            long name = text(type.getName());
+        private static HashingStrategy scalarStrategy(Class<?> type) {
+            long classNameHash = hashString(type.getName());
             if (type == Long.class || type == Double.class) {
-                return new SixtyFourBit(name);
+                return new OfLongOrDouble(classNameHash);
             }
-            return type.getName().startsWith("java.") && !INJECTIVE_HASH_CODE.contains(type)
-                    ? new ByString(name)
-                    : new ByHashCode(name);
+            return type.getName().startsWith("java.") && !INJECTIVE_HASH_CODE_TYPES.contains(type)
+                    ? new ByStringForm(classNameHash)
+                    : new ByHashCode(classNameHash);
         }
 
-        private static Shape containerShape(Class<?> type) {
+        private static HashingStrategy containerStrategy(Class<?> type) {
             if (Map.class.isAssignableFrom(type)) {
                 return new OfMap();
             }
@@ -142,20 +143,21 @@ public final class StableHash {
                 return new OfMultimap();
             }
             return Set.class.isAssignableFrom(type) || Multiset.class.isAssignableFrom(type)
-                    ? new Unordered()
-                    : new Ordered();
+                    ? new OfUnorderedCollection()
+                    : new OfOrderedCollection();
         }
 
         private static boolean isImmutable(Class<?> type) {
-            var name = type.getName();
-            return name.startsWith("java.util.ImmutableCollections")
+            var className = type.getName();
+            return className.startsWith("java.util.ImmutableCollections")
                     || type == StableSet.class
                     || type == StableMap.class
-                    || name.startsWith("org.pcollections.")
-                    || IMMUTABLE_OF_COLLECTIONS.matcher(name).matches()
-                    || name.startsWith("com.google.common.collect.") && name.contains("mmutable")
-                    || name.startsWith("com.google.common.collect.")
-                            && (name.contains("Singleton") || name.contains("Regular"));
+                    || className.startsWith("org.pcollections.")
+                    || JDK_IMMUTABLE_CLASS_NAMES.matcher(className).matches()
+                    || className.startsWith("com.google.common.collect.")
+                            && className.contains("mmutable")
+                    || className.startsWith("com.google.common.collect.")
+                            && (className.contains("Singleton") || className.contains("Regular"));
         }
 
         private static boolean hashesByIdentity(Class<?> type) {
@@ -168,7 +170,7 @@ public final class StableHash {
             }
         }
 
-        private static Shape unsupported(Class<?> type) {
+        private static HashingStrategy unsupportedStrategy(Class<?> type) {
             return new Unsupported(
                     type.isArray() || isContainer(type)
                             ? new Mistake(
@@ -197,10 +199,10 @@ public final class StableHash {
     /// Overrides the hashes of selected records and enum constants, wherever they occur in a
     /// value.
     @FunctionalInterface
-    public interface Names {
+    public interface HashOverrides {
 
         /// Overrides no hash.
-        Names NONE = _ -> 0;
+        HashOverrides NONE = _ -> 0;
 
         /// Returns the hash to use for a value, or 0 for its structural hash.
         long of(Object value);
@@ -211,61 +213,73 @@ public final class StableHash {
     /// @throws dev.ironwright.protocols.model.MistakeException when it holds something that can
     ///     change or that has no equality by value
     public static long of(@Nullable Object value) {
-        return of(value, Names.NONE);
+        return of(value, HashOverrides.NONE);
     }
 
     /// The hash of a value in which some parts are hashed by these names.
-    public static long of(@Nullable Object value, Names names) {
+    public static long of(@Nullable Object value, HashOverrides hashOverrides) {
         if (value == null) {
-            return NULL;
+            return NULL_HASH;
         }
         if (value instanceof Record || value instanceof Enum<?>) {
-            long override = names.of(value);
-            if (override != 0) {
-                return override;
+            long overridingHash = hashOverrides.of(value);
+            if (overridingHash != 0) {
+                return overridingHash;
             }
         }
-        return switch (SHAPES.get(value.getClass())) {
-            case Shape.OfRecord(long name, var components) ->
-                    hashRecord(name, components, value, names);
-            case Shape.Text() -> text((String) value);
-            case Shape.OfEnum(long name) -> sequence(name, text(((Enum<?>) value).name()));
-            case Shape.SixtyFourBit(long name) -> sequence(name, rawBits(value));
-            case Shape.ByString(long name) -> sequence(name, text(value.toString()));
-            case Shape.OfOptional() ->
-                    mix(1 + ((Optional<?>) value).map(it -> of(it, names)).orElse(0L));
-            case Shape.Ordered() -> hashOrdered((Collection<?>) value, names);
-            case Shape.Unordered() -> hashUnordered((Collection<?>) value, names);
-            case Shape.OfMap() -> hashMap((Map<?, ?>) value, names);
-            case Shape.OfMultimap() -> hashMap(((Multimap<?, ?>) value).asMap(), names);
-            case Shape.ByHashCode(long name) -> mix(name + value.hashCode());
-            case Shape.Unsupported(var error) -> throw error.asException();
+        return switch (STRATEGY_BY_CLASS.get(value.getClass())) {
+            case HashingStrategy.OfRecord(long classNameHash, var components) ->
+                    hashRecord(classNameHash, components, value, hashOverrides);
+            case HashingStrategy.OfString() -> hashString((String) value);
+            case HashingStrategy.OfEnum(long classNameHash) ->
+                    sequence(classNameHash, hashString(((Enum<?>) value).name()));
+            case HashingStrategy.OfLongOrDouble(long classNameHash) ->
+                    sequence(classNameHash, rawBits(value));
+            case HashingStrategy.ByStringForm(long classNameHash) ->
+                    sequence(classNameHash, hashString(value.toString()));
+            case HashingStrategy.OfOptional() ->
+                    mix(1 + ((Optional<?>) value).map(it -> of(it, hashOverrides)).orElse(0L));
+            case HashingStrategy.OfOrderedCollection() ->
+                    hashOrdered((Collection<?>) value, hashOverrides);
+            case HashingStrategy.OfUnorderedCollection() ->
+                    hashUnordered((Collection<?>) value, hashOverrides);
+            case HashingStrategy.OfMap() -> hashMap((Map<?, ?>) value, hashOverrides);
+            case HashingStrategy.OfMultimap() ->
+                    hashMap(((Multimap<?, ?>) value).asMap(), hashOverrides);
+            case HashingStrategy.ByHashCode(long classNameHash) ->
+                    mix(classNameHash + value.hashCode());
+            case HashingStrategy.Unsupported(var error) -> throw error.asException();
         };
     }
 
     /// Spreads every bit of a word over all of its bits.
-    public static long mix(long word) {
-        long w = (word ^ word >>> 30) * 0xBF58476D1CE4E5B9L;
-        w = (w ^ w >>> 27) * 0x94D049BB133111EBL;
-        return w ^ w >>> 31;
+    public static long mix(long bits) {
+        long mixedBits = (bits ^ bits >>> 30) * 0xBF58476D1CE4E5B9L;
+        mixedBits = (mixedBits ^ mixedBits >>> 27) * 0x94D049BB133111EBL;
+        return mixedBits ^ mixedBits >>> 31;
     }
 
     /// The hash of a sequence, from the hashes of its elements.
-    public static long sequence(long prefixHash, long next) {
-        return mix(prefixHash * 0x9E3779B97F4A7C15L + next + 1);
+    public static long sequence(long prefixHash, long elementHash) {
+        return mix(prefixHash * 0x9E3779B97F4A7C15L + elementHash + 1);
     }
 
     private static long hashRecord(
-            long name, List<RecordComponent> components, Object value, Names names) {
-        long hash = name;
+            long classNameHash,
+            List<RecordComponent> components,
+            Object value,
+            HashOverrides hashOverrides) {
+        long hash = classNameHash;
         for (var component : components) {
             try {
                 var componentValue = component.getAccessor().invoke(value);
                 if (!Records.isOmitted(component, componentValue)) {
-                    hash = sequence(hash, of(componentValue, names));
+                    hash = sequence(hash, of(componentValue, hashOverrides));
                 }
             } catch (MistakeException e) {
-                throw e.mistake().site().member().isEmpty() ? locatedIn(component, e.mistake()) : e;
+                throw e.mistake().site().member().isEmpty()
+                        ? errorWithLocation(component, e.mistake())
+                        : e;
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(
                         "cannot read the record component " + component.getName(), e);
@@ -274,23 +288,27 @@ public final class StableHash {
         return hash;
     }
 
-    private static MistakeException locatedIn(RecordComponent component, Mistake error) {
-        var record = component.getDeclaringRecord();
+    private static MistakeException errorWithLocation(RecordComponent component, Mistake error) {
+        var recordClass = component.getDeclaringRecord();
         return new Mistake(
                         error.kind(),
-                        Mistake.Site.of(record, component.getName()),
+                        Mistake.Site.of(recordClass, component.getName()),
                         "%s in %s.%s"
                                 .formatted(
-                                        error.what(), record.getSimpleName(), component.getName()),
+                                        error.what(),
+                                        recordClass.getSimpleName(),
+                                        component.getName()),
                         error.usualCause())
                 .asException();
     }
 
     private static long rawBits(Object number) {
-        return number instanceof Double d ? Double.doubleToLongBits(d) : (long) number;
+        return number instanceof Double doubleValue
+                ? Double.doubleToLongBits(doubleValue)
+                : (long) number;
     }
 
-    static long text(String text) {
+    static long hashString(String text) {
         long hash = text.length();
         for (int i = 0; i < text.length(); i++) {
             hash = sequence(hash, text.charAt(i));
@@ -298,26 +316,28 @@ public final class StableHash {
         return hash;
     }
 
-    private static long hashOrdered(Collection<?> values, Names names) {
-        long hash = EMPTY_LIST;
+    private static long hashOrdered(Collection<?> values, HashOverrides hashOverrides) {
+        long hash = EMPTY_LIST_HASH;
         for (var value : values) {
-            hash = sequence(hash, of(value, names));
+            hash = sequence(hash, of(value, hashOverrides));
         }
         return hash;
     }
 
-    private static long hashUnordered(Collection<?> values, Names names) {
-        long hash = EMPTY_SET;
+    private static long hashUnordered(Collection<?> values, HashOverrides hashOverrides) {
+        long hash = EMPTY_SET_HASH;
         for (var value : values) {
-            hash += mix(of(value, names));
+            hash += mix(of(value, hashOverrides));
         }
         return mix(hash);
     }
 
-    private static long hashMap(Map<?, ?> values, Names names) {
-        long hash = EMPTY_MAP;
+    private static long hashMap(Map<?, ?> values, HashOverrides hashOverrides) {
+        long hash = EMPTY_MAP_HASH;
         for (var entry : values.entrySet()) {
-            hash += sequence(of(entry.getKey(), names), of(entry.getValue(), names));
+            hash +=
+                    sequence(
+                            of(entry.getKey(), hashOverrides), of(entry.getValue(), hashOverrides));
         }
         return mix(hash);
     }

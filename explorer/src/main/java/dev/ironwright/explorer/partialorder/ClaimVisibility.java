@@ -12,6 +12,6 @@ public interface ClaimVisibility {
     List<ClaimType> claims();
 
     /// Returns true if changing only this host's state preserves every invariant violation and
-    /// every satisfied goal. `before` and `after` are state ids in the [LocalGraph].
-    boolean keeps(int host, int before, int after);
+    /// every satisfied goal. `stateIdBefore` and `stateIdAfter` are state ids in the [LocalGraph].
+    boolean keeps(int hostIndex, int stateIdBefore, int stateIdAfter);
 }

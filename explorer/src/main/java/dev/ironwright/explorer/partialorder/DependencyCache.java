@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
-import dev.ironwright.explorer.partialorder.Conflicts.Conflict;
+import dev.ironwright.explorer.partialorder.ConflictAnalysis.StepConflicts;
 
 import java.util.BitSet;
 import java.util.Map;
@@ -10,63 +10,71 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Shared by all workers.
 final class DependencyCache {
 
-    private final LocalGraph graph;
-    private final Conflicts conflicts;
-    private final Map<Key, Conflict> conflictOf = new ConcurrentHashMap<>();
-    private final Map<Key, BitSet> enablingSets = new ConcurrentHashMap<>();
-    private final Map<Key, BitSet> sendingElements = new ConcurrentHashMap<>();
+    private final LocalGraph localGraph;
+    private final ConflictAnalysis conflictAnalysis;
+    private final Map<QueryKey, StepConflicts> conflictsByStep = new ConcurrentHashMap<>();
+    private final Map<QueryKey, BitSet> enablingSets = new ConcurrentHashMap<>();
+    private final Map<QueryKey, BitSet> stepsLeadingToSend = new ConcurrentHashMap<>();
 
-    private record Key(int host, int state, int target) {}
+    private record QueryKey(int hostIndex, int hostStateId, int stepOrPacketId) {}
 
-    DependencyCache(LocalGraph graph, Visibility visibility) {
-        this.graph = graph;
-        conflicts = new Conflicts(graph, visibility);
+    DependencyCache(LocalGraph localGraph, StepVisibility visibility) {
+        this.localGraph = localGraph;
+        conflictAnalysis = new ConflictAnalysis(localGraph, visibility);
     }
 
     /// Returns the conflicts of an element that is enabled in this host state.
-    Conflict conflict(int host, int state, int element) {
-        return conflictOf.computeIfAbsent(
-                new Key(host, state, element),
-                query -> conflicts.of(query.host, query.state, query.target));
+    StepConflicts conflictsOf(int hostIndex, int hostStateId, int stepIndex) {
+        return conflictsByStep.computeIfAbsent(
+                new QueryKey(hostIndex, hostStateId, stepIndex),
+                query ->
+                        conflictAnalysis.conflictsOf(
+                                query.hostIndex, query.hostStateId, query.stepOrPacketId));
     }
 
     /// Returns a necessary enabling set: the host's elements of which one must occur before
     /// the given element can become enabled.
-    BitSet enabling(int host, int state, int element) {
-        return enablingSets.computeIfAbsent(new Key(host, state, element), this::findEnabling);
+    BitSet necessaryEnablingSet(int hostIndex, int hostStateId, int stepIndex) {
+        return enablingSets.computeIfAbsent(
+                new QueryKey(hostIndex, hostStateId, stepIndex), this::computeEnablingSet);
     }
 
-    private BitSet findEnabling(Key key) {
-        var hostGraph = graph.host(key.host);
-        var first = new BitSet();
-        hostGraph.effectiveIn(key.state).stream()
-                .filter(e -> e != key.target)
+    private BitSet computeEnablingSet(QueryKey queryKey) {
+        var hostGraph = localGraph.hostGraph(queryKey.hostIndex);
+        var firstSteps = new BitSet();
+        hostGraph.effectiveStepsIn(queryKey.hostStateId).stream()
+                .filter(e -> e != queryKey.stepOrPacketId)
                 .filter(e ->
-                        hostGraph.cell(key.state, e).moves().stream()
-                                .anyMatch(m -> hostGraph.everEnabled(m.next()).get(key.target)))
-                .forEach(first::set);
-        return first;
+                        hostGraph.outcomesOf(queryKey.hostStateId, e).transitions().stream()
+                                .anyMatch(m ->
+                                        hostGraph
+                                                .eventuallyEffectiveSteps(m.nextStateId())
+                                                .get(queryKey.stepOrPacketId)))
+                .forEach(firstSteps::set);
+        return firstSteps;
     }
 
     /// Returns the host's elements of which one must occur for the host to send the packet.
-    BitSet sending(int host, int state, int packet) {
-        return sendingElements.computeIfAbsent(
-                new Key(host, state, packet), this::computeSendingElements);
+    BitSet stepsLeadingToSend(int hostIndex, int hostStateId, int packetId) {
+        return stepsLeadingToSend.computeIfAbsent(
+                new QueryKey(hostIndex, hostStateId, packetId), this::computeStepsLeadingToSend);
     }
 
-    private BitSet computeSendingElements(Key key) {
-        var hostGraph = graph.host(key.host);
-        var first = new BitSet();
-        hostGraph.effectiveIn(key.state).stream()
+    private BitSet computeStepsLeadingToSend(QueryKey queryKey) {
+        var hostGraph = localGraph.hostGraph(queryKey.hostIndex);
+        var firstSteps = new BitSet();
+        hostGraph.effectiveStepsIn(queryKey.hostStateId).stream()
                 .filter(e ->
-                        hostGraph.cell(key.state, e).moves().stream()
-                                .anyMatch(m -> leadsToSending(hostGraph, m, key.target)))
-                .forEach(first::set);
-        return first;
+                        hostGraph.outcomesOf(queryKey.hostStateId, e).transitions().stream()
+                                .anyMatch(
+                                        m -> leadsToSending(hostGraph, m, queryKey.stepOrPacketId)))
+                .forEach(firstSteps::set);
+        return firstSteps;
     }
 
     private static boolean leadsToSending(
-            HostGraph hostGraph, LocalOutcomes.Move move, int packet) {
-        return move.sends().contains(packet) || hostGraph.everSent(move.next()).get(packet);
+            HostStateGraph hostGraph, LocalStepOutcomes.LocalTransition transition, int packetId) {
+        return transition.sentPacketIds().contains(packetId)
+                || hostGraph.eventuallySentPackets(transition.nextStateId()).get(packetId);
     }
 }

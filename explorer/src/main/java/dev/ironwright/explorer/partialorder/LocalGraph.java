@@ -17,43 +17,50 @@ import java.util.Map;
 public final class LocalGraph {
 
     private final Instance instance;
-    private final SentPackets sends;
-    private final List<HostGraph> hosts;
-    private final List<Packet<?>> packets;
+    private final SendCanonicalizer sendCanonicalizer;
+    private final List<HostStateGraph> hostGraphs;
+    private final List<Packet<?>> knownPackets;
     private final StateEquivalence equivalence;
     private final Map<Object, Integer> packetIds = new HashMap<>();
-    private final int[] elementOfPacket;
-    private final List<int[]> packetOfElement = new ArrayList<>();
-    private final List<Map<Action<?>, Integer>> ownElements = new ArrayList<>();
+    private final int[] deliveryStepByPacket;
+    private final List<int[]> packetIdByHostAndStep = new ArrayList<>();
+    private final List<Map<Action<?>, Integer>> localStepIndexesByHost = new ArrayList<>();
 
     LocalGraph(
-            Instance instance, SentPackets sends, List<HostGraph> hosts, List<Packet<?>> packets) {
+            Instance instance,
+            SendCanonicalizer sendCanonicalizer,
+            List<HostStateGraph> hostGraphs,
+            List<Packet<?>> knownPackets) {
         this.instance = instance;
         equivalence = StateEquivalence.of(instance.model());
-        this.sends = sends;
-        this.hosts = List.copyOf(hosts);
-        this.packets = List.copyOf(packets);
-        elementOfPacket = new int[packets.size()];
-        for (int packet = 0; packet < packets.size(); packet++) {
-            packetIds.put(equivalence.wrap(packets.get(packet)), packet);
+        this.sendCanonicalizer = sendCanonicalizer;
+        this.hostGraphs = List.copyOf(hostGraphs);
+        this.knownPackets = List.copyOf(knownPackets);
+        deliveryStepByPacket = new int[knownPackets.size()];
+        for (int packetId = 0; packetId < knownPackets.size(); packetId++) {
+            packetIds.put(equivalence.wrap(knownPackets.get(packetId)), packetId);
         }
-        hosts.forEach(this::index);
+        hostGraphs.forEach(this::indexHostSteps);
     }
 
-    private void index(HostGraph host) {
-        var localElements = new HashMap<Action<?>, Integer>();
-        var received = new int[host.elements().size()];
-        for (int e = 0; e < received.length; e++) {
-            var element = host.elements().get(e);
-            received[e] = element.packet().map(equivalence::wrap).map(packetIds::get).orElse(-1);
-            if (received[e] >= 0) {
-                elementOfPacket[received[e]] = e;
+    private void indexHostSteps(HostStateGraph hostGraph) {
+        var stepIndexByAction = new HashMap<Action<?>, Integer>();
+        var packetIdByStep = new int[hostGraph.hostSteps().size()];
+        for (int stepIndex = 0; stepIndex < packetIdByStep.length; stepIndex++) {
+            var hostStep = hostGraph.hostSteps().get(stepIndex);
+            packetIdByStep[stepIndex] =
+                    hostStep.deliveredPacket()
+                            .map(equivalence::wrap)
+                            .map(packetIds::get)
+                            .orElse(-1);
+            if (packetIdByStep[stepIndex] >= 0) {
+                deliveryStepByPacket[packetIdByStep[stepIndex]] = stepIndex;
             } else {
-                localElements.put(element.actions().getFirst().action(), e);
+                stepIndexByAction.put(hostStep.actions().getFirst().action(), stepIndex);
             }
         }
-        ownElements.add(localElements);
-        packetOfElement.add(received);
+        localStepIndexesByHost.add(stepIndexByAction);
+        packetIdByHostAndStep.add(packetIdByStep);
     }
 
     Instance instance() {
@@ -64,36 +71,36 @@ public final class LocalGraph {
         return instance.setup().network();
     }
 
-    SentPackets sends() {
-        return sends;
+    SendCanonicalizer sendCanonicalizer() {
+        return sendCanonicalizer;
     }
 
     /// Returns the number of hosts.
     public int hosts() {
-        return hosts.size();
+        return hostGraphs.size();
     }
 
-    HostGraph host(int host) {
-        return hosts.get(host);
+    HostStateGraph hostGraph(int hostIndex) {
+        return hostGraphs.get(hostIndex);
     }
 
     /// Returns the host with the given index.
-    public HostId id(int host) {
-        return instance.hosts().get(host);
+    public HostId id(int hostIndex) {
+        return instance.hosts().get(hostIndex);
     }
 
     /// Returns the number of known states of a host.
-    public int states(int host) {
-        return hosts.get(host).size();
+    public int states(int hostIndex) {
+        return hostGraphs.get(hostIndex).stateCount();
     }
 
     /// Returns the host state with the given id.
-    public Object state(int host, int id) {
-        return hosts.get(host).state(id);
+    public Object state(int hostIndex, int stateId) {
+        return hostGraphs.get(hostIndex).stateWithId(stateId);
     }
 
-    Packet<?> packet(int id) {
-        return packets.get(id);
+    Packet<?> packetWithId(int packetId) {
+        return knownPackets.get(packetId);
     }
 
     /// Returns the id of a packet, or -1 if it is not in the graph.
@@ -102,32 +109,32 @@ public final class LocalGraph {
     }
 
     /// Returns the element of the destination host that delivers a packet.
-    int elementOf(int packet) {
-        return elementOfPacket[packet];
+    int deliveryStepOf(int packetId) {
+        return deliveryStepByPacket[packetId];
     }
 
     /// Returns the packet that an element delivers, or -1 for a local action.
-    int packetOf(int host, int element) {
-        return packetOfElement.get(host)[element];
+    int deliveredPacketId(int hostIndex, int stepIndex) {
+        return packetIdByHostAndStep.get(hostIndex)[stepIndex];
     }
 
     /// Returns the element of a host's local action, or -1.
-    int ownElement(int host, Action<?> action) {
-        return ownElements.get(host).getOrDefault(action, -1);
+    int localStepIndexOf(int hostIndex, Action<?> action) {
+        return localStepIndexesByHost.get(hostIndex).getOrDefault(action, -1);
     }
 
     /// Returns the index of a packet's sender.
-    int sender(int packet) {
-        return instance.indexOf(packets.get(packet).source());
+    int senderIndex(int packetId) {
+        return instance.indexOf(knownPackets.get(packetId).source());
     }
 
     /// Returns the index of a packet's destination.
-    int receiver(int packet) {
-        return instance.indexOf(packets.get(packet).destination());
+    int receiverIndex(int packetId) {
+        return instance.indexOf(knownPackets.get(packetId).destination());
     }
 
     /// Returns the total number of host states.
     public int size() {
-        return hosts.stream().mapToInt(HostGraph::size).sum();
+        return hostGraphs.stream().mapToInt(HostStateGraph::stateCount).sum();
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class PartialOrderSupport {
 
     /// The kinds of claim that the reduction is known to preserve.
-    private static final List<Class<? extends Claim>> PRESERVED =
+    private static final List<Class<? extends Claim>> PRESERVED_CLAIM_KINDS =
             List.of(
                     Invariant.class,
                     Witnessed.class,
@@ -34,7 +34,7 @@ public final class PartialOrderSupport {
 
     /// Returns the reason why all interleavings must be explored, or empty if the reduction is
     /// sound.
-    public static Optional<String> obstacle(Instance instance) {
+    public static Optional<String> whyUnsupported(Instance instance) {
         if (instance.setup().faults().happen()) {
             return Optional.of("faults and clocks make the steps of all hosts dependent");
         }
@@ -53,9 +53,9 @@ public final class PartialOrderSupport {
             }
         }
         return instance.model().claims().stream()
-                .filter(claim -> PRESERVED.stream().noneMatch(claim::is))
+                .filter(claim -> PRESERVED_CLAIM_KINDS.stream().noneMatch(claim::is))
                 .findFirst()
-                .map(PartialOrderSupport::reasonFor);
+                .map(PartialOrderSupport::whyClaimUnsupported);
     }
 
     /// True if losing a packet can end a deadlock, by unblocking a queue or by making the state
@@ -77,7 +77,7 @@ public final class PartialOrderSupport {
                 || component instanceof Component.Abstraction;
     }
 
-    private static String reasonFor(ClaimType claim) {
+    private static String whyClaimUnsupported(ClaimType claim) {
         return claim.is(Constraint.class)
                 ? "a constraint may prune only one of two equivalent interleavings: " + claim.name()
                 : "a claim may depend on the order of steps: " + claim.name();

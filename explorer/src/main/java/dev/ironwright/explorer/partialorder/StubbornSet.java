@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
-import dev.ironwright.explorer.partialorder.Conflicts.Conflict;
+import dev.ironwright.explorer.partialorder.ConflictAnalysis.StepConflicts;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -15,205 +15,237 @@ import java.util.stream.IntStream;
 /// commute with its enabled steps and cannot disable them.
 final class StubbornSet {
 
-    private final LocalGraph graph;
-    private final DependencyCache cache;
-    private final Visibility visibility;
-    private final Position position;
-    private final BitSet[] members;
-    private final BitSet[] packetLosses;
-    private final ArrayDeque<Integer> pending = new ArrayDeque<>();
+    private final LocalGraph localGraph;
+    private final DependencyCache dependencyCache;
+    private final StepVisibility visibility;
+    private final EnabledStepIndex currentState;
+    private final BitSet[] memberStepsByHost;
+    private final BitSet[] packetLossesByHost;
+    private final ArrayDeque<Integer> pendingSteps = new ArrayDeque<>();
 
-    StubbornSet(Reduction.Snapshot snapshot, Position position) {
-        graph = snapshot.graph();
-        cache = snapshot.dependencies();
+    StubbornSet(PartialOrderReducer.AnalysisSnapshot snapshot, EnabledStepIndex currentState) {
+        localGraph = snapshot.localGraph();
+        dependencyCache = snapshot.dependencyCache();
         visibility = snapshot.visibility();
-        this.position = position;
-        members = sets(graph.hosts());
-        packetLosses = sets(graph.hosts());
+        this.currentState = currentState;
+        memberStepsByHost = newBitSetPerHost(localGraph.hosts());
+        packetLossesByHost = newBitSetPerHost(localGraph.hosts());
     }
 
-    static BitSet[] sets(int hosts) {
-        return IntStream.range(0, hosts).mapToObj(_ -> new BitSet()).toArray(BitSet[]::new);
+    static BitSet[] newBitSetPerHost(int hostCount) {
+        return IntStream.range(0, hostCount).mapToObj(_ -> new BitSet()).toArray(BitSet[]::new);
     }
 
-    /// Computes the closure of one seed: an element, or the loss of its packet if `drop` is
+    /// Computes the closure of one seed: an element, or the loss of its packet if `isPacketLoss` is
     /// true.
-    void from(int host, int element, boolean drop) {
-        Arrays.stream(members).forEach(BitSet::clear);
-        Arrays.stream(packetLosses).forEach(BitSet::clear);
-        if (drop) {
-            packetLosses[host].set(element);
+    void computeFromSeed(int hostIndex, int stepIndex, boolean isPacketLoss) {
+        Arrays.stream(memberStepsByHost).forEach(BitSet::clear);
+        Arrays.stream(packetLossesByHost).forEach(BitSet::clear);
+        if (isPacketLoss) {
+            packetLossesByHost[hostIndex].set(stepIndex);
         }
-        add(host, element);
-        while (!pending.isEmpty()) {
-            int next = pending.removeLast();
-            addDependencies(next % graph.hosts(), next / graph.hosts());
-        }
-    }
-
-    private void add(int host, int element) {
-        if (!members[host].get(element)) {
-            members[host].set(element);
-            pending.add(element * graph.hosts() + host);
+        addStep(hostIndex, stepIndex);
+        while (!pendingSteps.isEmpty()) {
+            int encodedStep = pendingSteps.removeLast();
+            addDependencies(encodedStep % localGraph.hosts(), encodedStep / localGraph.hosts());
         }
     }
 
-    private void addAll(int host, BitSet elements) {
-        for (int e = elements.nextSetBit(0); e >= 0; e = elements.nextSetBit(e + 1)) {
-            add(host, e);
+    private void addStep(int hostIndex, int stepIndex) {
+        if (!memberStepsByHost[hostIndex].get(stepIndex)) {
+            memberStepsByHost[hostIndex].set(stepIndex);
+            pendingSteps.add(stepIndex * localGraph.hosts() + hostIndex);
         }
     }
 
-    private void addDependencies(int host, int element) {
-        if (position.enabled(host).get(element)) {
-            addConflicts(host, element);
-        } else if (position.deliverable(host, element)) {
-            addAll(host, enabling(host, element));
+    private void addSteps(int hostIndex, BitSet stepIndexes) {
+        for (int stepIndex = stepIndexes.nextSetBit(0);
+                stepIndex >= 0;
+                stepIndex = stepIndexes.nextSetBit(stepIndex + 1)) {
+            addStep(hostIndex, stepIndex);
+        }
+    }
+
+    private void addDependencies(int hostIndex, int stepIndex) {
+        if (currentState.enabledStepsOf(hostIndex).get(stepIndex)) {
+            addConflicts(hostIndex, stepIndex);
+        } else if (currentState.isInputAvailable(hostIndex, stepIndex)) {
+            addSteps(hostIndex, necessaryEnablingSet(hostIndex, stepIndex));
         } else {
-            addDeliveryEnablers(host, element);
+            addDeliveryEnablers(hostIndex, stepIndex);
         }
     }
 
-    private void addConflicts(int host, int element) {
-        var conflict = conflict(host, element);
-        addAll(host, conflict.others());
-        if (conflict.observed()) {
-            for (int otherHost = 0; otherHost < graph.hosts(); otherHost++) {
-                addAll(otherHost, graph.host(otherHost).everObserved(position.stateOf(otherHost)));
+    private void addConflicts(int hostIndex, int stepIndex) {
+        var stepConflicts = conflictsOf(hostIndex, stepIndex);
+        addSteps(hostIndex, stepConflicts.conflictingSteps());
+        if (stepConflicts.observedByGhost()) {
+            for (int otherHostIndex = 0; otherHostIndex < localGraph.hosts(); otherHostIndex++) {
+                addSteps(
+                        otherHostIndex,
+                        localGraph
+                                .hostGraph(otherHostIndex)
+                                .eventuallyObservedSteps(currentState.stateIdOf(otherHostIndex)));
             }
         }
-        addLoss(host, element);
+        addPacketLoss(hostIndex, stepIndex);
     }
 
     /// If the step delivers a packet on a lossy network, adds the loss of that packet to the
     /// stubborn set, because the loss conflicts with the delivery.
-    private void addLoss(int host, int element) {
-        if (graph.network().loses() && graph.packetOf(host, element) >= 0) {
-            packetLosses[host].set(element);
+    private void addPacketLoss(int hostIndex, int stepIndex) {
+        if (localGraph.network().loses()
+                && localGraph.deliveredPacketId(hostIndex, stepIndex) >= 0) {
+            packetLossesByHost[hostIndex].set(stepIndex);
         }
     }
 
     /// Adds a necessary enabling set for a delivery whose packet is not deliverable: the steps
     /// that make the packet available, or those that let the receiver accept it.
-    private void addDeliveryEnablers(int host, int element) {
-        int packet = graph.packetOf(host, element);
-        int sender = graph.sender(packet);
-        boolean receiverAccepts = graph.host(host).effectiveIn(position.stateOf(host)).get(element);
-        int head = position.head(sender, host);
-        if (graph.network().ordered() && head >= 0) {
-            int first = graph.elementOf(head);
+    private void addDeliveryEnablers(int hostIndex, int stepIndex) {
+        int packetId = localGraph.deliveredPacketId(hostIndex, stepIndex);
+        int senderIndex = localGraph.senderIndex(packetId);
+        boolean receiverAccepts =
+                localGraph
+                        .hostGraph(hostIndex)
+                        .effectiveStepsIn(currentState.stateIdOf(hostIndex))
+                        .get(stepIndex);
+        int headPacketId = currentState.headPacketId(senderIndex, hostIndex);
+        if (localGraph.network().ordered() && headPacketId >= 0) {
+            int headDeliveryStep = localGraph.deliveryStepOf(headPacketId);
             if (receiverAccepts
-                    || !members[host].get(first)
-                            && countMissing(host, enabling(host, element)) > 0) {
-                add(host, first);
-                addLoss(host, first);
+                    || !memberStepsByHost[hostIndex].get(headDeliveryStep)
+                            && countMissingSteps(
+                                            hostIndex, necessaryEnablingSet(hostIndex, stepIndex))
+                                    > 0) {
+                addStep(hostIndex, headDeliveryStep);
+                addPacketLoss(hostIndex, headDeliveryStep);
             } else {
-                addAll(host, enabling(host, element));
+                addSteps(hostIndex, necessaryEnablingSet(hostIndex, stepIndex));
             }
             return;
         }
-        var sendingElements = cache.sending(sender, position.stateOf(sender), packet);
+        var sendingSteps =
+                dependencyCache.stepsLeadingToSend(
+                        senderIndex, currentState.stateIdOf(senderIndex), packetId);
         if (receiverAccepts
-                || countMissing(sender, sendingElements)
-                        <= countMissing(host, enabling(host, element))) {
-            addAll(sender, sendingElements);
+                || countMissingSteps(senderIndex, sendingSteps)
+                        <= countMissingSteps(
+                                hostIndex, necessaryEnablingSet(hostIndex, stepIndex))) {
+            addSteps(senderIndex, sendingSteps);
         } else {
-            addAll(host, enabling(host, element));
+            addSteps(hostIndex, necessaryEnablingSet(hostIndex, stepIndex));
         }
     }
 
     /// Returns how many of the given steps of a host are not yet in the stubborn set.
-    private int countMissing(int host, BitSet elements) {
+    private int countMissingSteps(int hostIndex, BitSet stepIndexes) {
         int missingCount = 0;
-        for (int e = elements.nextSetBit(0); e >= 0; e = elements.nextSetBit(e + 1)) {
-            missingCount += members[host].get(e) ? 0 : 1;
+        for (int stepIndex = stepIndexes.nextSetBit(0);
+                stepIndex >= 0;
+                stepIndex = stepIndexes.nextSetBit(stepIndex + 1)) {
+            missingCount += memberStepsByHost[hostIndex].get(stepIndex) ? 0 : 1;
         }
         return missingCount;
     }
 
-    private BitSet enabling(int host, int element) {
-        return cache.enabling(host, position.stateOf(host), element);
+    private BitSet necessaryEnablingSet(int hostIndex, int stepIndex) {
+        return dependencyCache.necessaryEnablingSet(
+                hostIndex, currentState.stateIdOf(hostIndex), stepIndex);
     }
 
-    private Conflict conflict(int host, int element) {
-        return cache.conflict(host, position.stateOf(host), element);
+    private StepConflicts conflictsOf(int hostIndex, int stepIndex) {
+        return dependencyCache.conflictsOf(hostIndex, currentState.stateIdOf(hostIndex), stepIndex);
     }
 
     /// Returns the number of enabled steps and packet losses in the set.
-    int size() {
-        int size = 0;
-        for (int host = 0; host < members.length; host++) {
-            size += packetLosses[host].cardinality();
-            var enabled = position.enabled(host);
-            for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                size += members[host].get(e) ? 1 : 0;
+    int enabledMemberCount() {
+        int memberCount = 0;
+        for (int hostIndex = 0; hostIndex < memberStepsByHost.length; hostIndex++) {
+            memberCount += packetLossesByHost[hostIndex].cardinality();
+            var enabledSteps = currentState.enabledStepsOf(hostIndex);
+            for (int stepIndex = enabledSteps.nextSetBit(0);
+                    stepIndex >= 0;
+                    stepIndex = enabledSteps.nextSetBit(stepIndex + 1)) {
+                memberCount += memberStepsByHost[hostIndex].get(stepIndex) ? 1 : 0;
             }
         }
-        return size;
+        return memberCount;
     }
 
     /// Returns true if exploring only this set preserves the verdict. All of its enabled steps
     /// must be invisible to step claims, and one must be invisible to state claims and
     /// irreversible, so that no pruned step is postponed forever.
     boolean preservesVerdict() {
-        boolean hasKeyStep = false;
-        for (int host = 0; host < members.length; host++) {
-            var enabled = position.enabled(host);
-            for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                if (members[host].get(e)) {
-                    var conflict = conflict(host, e);
-                    if (!conflict.invisibleToSteps()) {
+        boolean hasInvisibleProgressStep = false;
+        for (int hostIndex = 0; hostIndex < memberStepsByHost.length; hostIndex++) {
+            var enabledSteps = currentState.enabledStepsOf(hostIndex);
+            for (int stepIndex = enabledSteps.nextSetBit(0);
+                    stepIndex >= 0;
+                    stepIndex = enabledSteps.nextSetBit(stepIndex + 1)) {
+                if (memberStepsByHost[hostIndex].get(stepIndex)) {
+                    var stepConflicts = conflictsOf(hostIndex, stepIndex);
+                    if (!stepConflicts.invisibleToStepClaims()) {
                         return false;
                     }
-                    hasKeyStep |= conflict.invisibleToStates() && isIrreversible(host, e);
+                    hasInvisibleProgressStep |=
+                            stepConflicts.invisibleToStateClaims()
+                                    && isIrreversible(hostIndex, stepIndex);
                 }
             }
-            var hostLosses = packetLosses[host];
-            for (int e = hostLosses.nextSetBit(0); e >= 0; e = hostLosses.nextSetBit(e + 1)) {
-                int packet = graph.packetOf(host, e);
-                if (!visibility.hidesLossFromSteps(packet)) {
+            var hostLosses = packetLossesByHost[hostIndex];
+            for (int stepIndex = hostLosses.nextSetBit(0);
+                    stepIndex >= 0;
+                    stepIndex = hostLosses.nextSetBit(stepIndex + 1)) {
+                int packetId = localGraph.deliveredPacketId(hostIndex, stepIndex);
+                if (!visibility.isLossInvisibleToSteps(packetId)) {
                     return false;
                 }
-                hasKeyStep |= visibility.hidesLoss(packet);
+                hasInvisibleProgressStep |= visibility.isLossInvisibleToStates(packetId);
             }
         }
-        return hasKeyStep;
+        return hasInvisibleProgressStep;
     }
 
     /// Returns true if the step has an irreversible outcome. An outcome is irreversible if the
     /// host leaves a strongly connected component of its local state graph, consumes a packet
     /// without sending one, or adds a new packet to a network that never removes packets. No
     /// cycle consists of such outcomes alone.
-    private boolean isIrreversible(int host, int element) {
-        var hostGraph = graph.host(host);
-        int state = position.stateOf(host);
-        boolean consumes = graph.network().consumes() && graph.packetOf(host, element) >= 0;
-        return hostGraph.cell(state, element).moves().stream()
-                .anyMatch(move ->
-                        hostGraph.leaves(state, move.next())
-                                || consumes && move.sends().isEmpty()
-                                || !graph.network().consumes() && sendsNew(move));
+    private boolean isIrreversible(int hostIndex, int stepIndex) {
+        var hostGraph = localGraph.hostGraph(hostIndex);
+        int hostStateId = currentState.stateIdOf(hostIndex);
+        boolean consumesPacket =
+                localGraph.network().consumes()
+                        && localGraph.deliveredPacketId(hostIndex, stepIndex) >= 0;
+        return hostGraph.outcomesOf(hostStateId, stepIndex).transitions().stream()
+                .anyMatch(transition ->
+                        hostGraph.leavesScc(hostStateId, transition.nextStateId())
+                                || consumesPacket && transition.sentPacketIds().isEmpty()
+                                || !localGraph.network().consumes() && sendsNewPacket(transition));
     }
 
     /// Returns true if a move sends a new packet: one that is not in flight already, and is
     /// not discarded because its receiver will always ignore it.
-    private boolean sendsNew(LocalOutcomes.Move move) {
-        return move.sends().stream().anyMatch(this::isNew);
+    private boolean sendsNewPacket(LocalStepOutcomes.LocalTransition transition) {
+        return transition.sentPacketIds().stream().anyMatch(this::isNewPacket);
     }
 
-    private boolean isNew(int packet) {
-        int to = graph.receiver(packet);
-        int element = graph.elementOf(packet);
-        return !position.deliverable(to, element)
-                && graph.host(to).everAccepted(position.stateOf(to)).get(element);
+    private boolean isNewPacket(int packetId) {
+        int receiverIndex = localGraph.receiverIndex(packetId);
+        int stepIndex = localGraph.deliveryStepOf(packetId);
+        return !currentState.isInputAvailable(receiverIndex, stepIndex)
+                && localGraph
+                        .hostGraph(receiverIndex)
+                        .eventuallyEnabledSteps(currentState.stateIdOf(receiverIndex))
+                        .get(stepIndex);
     }
 
-    void copyTo(BitSet[] elements, BitSet[] drops) {
-        for (int host = 0; host < members.length; host++) {
-            elements[host].clear();
-            elements[host].or(members[host]);
-            drops[host].clear();
-            drops[host].or(packetLosses[host]);
+    void copyTo(BitSet[] targetSteps, BitSet[] targetPacketLosses) {
+        for (int hostIndex = 0; hostIndex < memberStepsByHost.length; hostIndex++) {
+            targetSteps[hostIndex].clear();
+            targetSteps[hostIndex].or(memberStepsByHost[hostIndex]);
+            targetPacketLosses[hostIndex].clear();
+            targetPacketLosses[hostIndex].or(packetLossesByHost[hostIndex]);
         }
     }
 }

@@ -15,154 +15,169 @@ import java.util.BitSet;
 /// of calls.
 public final class TransitionSelector {
 
-    private static final int NOT_CHOSEN = -1;
+    private static final int NO_STEP_INDEX = -1;
 
-    private final Reduction reduction;
-    private final Tables tables;
-    private final Arrival next;
-    private Reduction.Snapshot snapshot;
-    private LocalGraph graph;
-    private DeadPackets deadPackets;
-    private Position position;
-    private StubbornSet stubborn;
-    private final BitSet[] elements;
-    private final BitSet[] drops;
-    private int[][] elementsOfRows = new int[0][];
+    private final PartialOrderReducer reduction;
+    private final Tables transitionTables;
+    private final Arrival successor;
+    private PartialOrderReducer.AnalysisSnapshot analysisSnapshot;
+    private LocalGraph localGraph;
+    private DeadPacketRemover deadPacketRemover;
+    private EnabledStepIndex currentState;
+    private StubbornSet stubbornSet;
+    private final BitSet[] selectedStepsByHost;
+    private final BitSet[] selectedDropsByHost;
+    private int[][] stepIndexesByRowId = new int[0][];
 
-    TransitionSelector(Reduction reduction) {
+    TransitionSelector(PartialOrderReducer reduction) {
         this.reduction = reduction;
-        tables = reduction.tables();
-        next = new Arrival(tables.width());
-        elements = StubbornSet.sets(tables.hosts());
-        drops = StubbornSet.sets(tables.hosts());
-        snapshot = reduction.snapshot();
-        graph = snapshot.graph();
-        position = new Position(graph, tables);
-        stubborn = new StubbornSet(snapshot, position);
-        deadPackets = new DeadPackets(snapshot, tables);
+        transitionTables = reduction.transitionTables();
+        successor = new Arrival(transitionTables.width());
+        selectedStepsByHost = StubbornSet.newBitSetPerHost(transitionTables.hosts());
+        selectedDropsByHost = StubbornSet.newBitSetPerHost(transitionTables.hosts());
+        analysisSnapshot = reduction.currentSnapshot();
+        localGraph = analysisSnapshot.localGraph();
+        currentState = new EnabledStepIndex(localGraph, transitionTables);
+        stubbornSet = new StubbornSet(analysisSnapshot, currentState);
+        deadPacketRemover = new DeadPacketRemover(analysisSnapshot, transitionTables);
     }
 
     /// Switches to the latest local graphs, if they have changed.
     @SuppressWarnings("ReferenceEquality") // Each update creates a new snapshot.
-    public void refresh() {
-        var latestSnapshot = reduction.snapshot();
-        if (latestSnapshot != snapshot) {
-            snapshot = latestSnapshot;
-            graph = snapshot.graph();
-            position = new Position(graph, tables);
-            stubborn = new StubbornSet(snapshot, position);
-            deadPackets = new DeadPackets(snapshot, tables);
-            elementsOfRows = new int[0][];
+    public void refreshSnapshot() {
+        var latestSnapshot = reduction.currentSnapshot();
+        if (latestSnapshot != analysisSnapshot) {
+            analysisSnapshot = latestSnapshot;
+            localGraph = analysisSnapshot.localGraph();
+            currentState = new EnabledStepIndex(localGraph, transitionTables);
+            stubbornSet = new StubbornSet(analysisSnapshot, currentState);
+            deadPacketRemover = new DeadPacketRemover(analysisSnapshot, transitionTables);
+            stepIndexesByRowId = new int[0][];
         }
     }
 
     /// Selects the smallest valid stubborn set of a state.
     ///
-    /// @return true if some transitions can be pruned; see [#takes]
-    public boolean choose(int[] state) {
-        if (!position.set(state)) {
+    /// @return true if some transitions can be pruned; see [#isSelected]
+    public boolean selectStubbornSet(int[] state) {
+        if (!currentState.loadState(state)) {
             return false;
         }
-        int enabledCount = countEnabled();
-        int smallestSize = enabledCount;
-        for (int host = 0; host < graph.hosts() && smallestSize > 1; host++) {
-            var enabled = position.enabled(host);
-            for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                smallestSize = selectIfSmaller(host, e, false, smallestSize);
+        int enabledCount = countEnabledSteps();
+        int smallestSetSize = enabledCount;
+        for (int hostIndex = 0;
+                hostIndex < localGraph.hosts() && smallestSetSize > 1;
+                hostIndex++) {
+            var enabledSteps = currentState.enabledStepsOf(hostIndex);
+            for (int stepIndex = enabledSteps.nextSetBit(0);
+                    stepIndex >= 0;
+                    stepIndex = enabledSteps.nextSetBit(stepIndex + 1)) {
+                smallestSetSize = selectIfSmaller(hostIndex, stepIndex, false, smallestSetSize);
             }
-            if (graph.network().loses()) {
-                smallestSize = bestDrop(host, smallestSize);
+            if (localGraph.network().loses()) {
+                smallestSetSize = selectSmallerDropSeed(hostIndex, smallestSetSize);
             }
         }
-        if (smallestSize < enabledCount) {
-            reduction.markUsed();
+        if (smallestSetSize < enabledCount) {
+            reduction.markPruned();
         }
-        return smallestSize < enabledCount;
+        return smallestSetSize < enabledCount;
     }
 
-    private int countEnabled() {
+    private int countEnabledSteps() {
         int enabledCount = 0;
-        for (int host = 0; host < graph.hosts(); host++) {
-            enabledCount += position.enabled(host).cardinality();
-            enabledCount += graph.network().loses() ? position.deliverable(host).cardinality() : 0;
+        for (int hostIndex = 0; hostIndex < localGraph.hosts(); hostIndex++) {
+            enabledCount += currentState.enabledStepsOf(hostIndex).cardinality();
+            enabledCount +=
+                    localGraph.network().loses()
+                            ? currentState.deliverableStepsOf(hostIndex).cardinality()
+                            : 0;
         }
         return enabledCount;
     }
 
-    private int bestDrop(int host, int smallestSize) {
-        int bestSize = smallestSize;
-        var deliverable = position.deliverable(host);
-        for (int e = deliverable.nextSetBit(0); e >= 0; e = deliverable.nextSetBit(e + 1)) {
-            bestSize = selectIfSmaller(host, e, true, bestSize);
+    private int selectSmallerDropSeed(int hostIndex, int smallestSetSize) {
+        int bestSetSize = smallestSetSize;
+        var deliverableSteps = currentState.deliverableStepsOf(hostIndex);
+        for (int stepIndex = deliverableSteps.nextSetBit(0);
+                stepIndex >= 0;
+                stepIndex = deliverableSteps.nextSetBit(stepIndex + 1)) {
+            bestSetSize = selectIfSmaller(hostIndex, stepIndex, true, bestSetSize);
         }
-        return bestSize;
+        return bestSetSize;
     }
 
     /// Builds the stubborn set that starts from the given step, and selects it if it is valid
-    /// and has fewer than `smallestSize` steps. Returns the size of the smallest set so far.
-    private int selectIfSmaller(int host, int element, boolean drop, int smallestSize) {
-        stubborn.from(host, element, drop);
-        int size = stubborn.size();
-        if (size >= smallestSize || !stubborn.preservesVerdict()) {
-            return smallestSize;
+    /// and has fewer than `smallestSetSize` steps. Returns the size of the smallest set so far.
+    private int selectIfSmaller(
+            int hostIndex, int stepIndex, boolean isPacketLoss, int smallestSetSize) {
+        stubbornSet.computeFromSeed(hostIndex, stepIndex, isPacketLoss);
+        int candidateSize = stubbornSet.enabledMemberCount();
+        if (candidateSize >= smallestSetSize || !stubbornSet.preservesVerdict()) {
+            return smallestSetSize;
         }
-        stubborn.copyTo(elements, drops);
-        return size;
+        stubbornSet.copyTo(selectedStepsByHost, selectedDropsByHost);
+        return candidateSize;
     }
 
     /// Returns true if a transition belongs to the selected set.
-    public boolean takes(Row row, int transition) {
-        int element = elementsOf(row)[transition];
-        if (row.event(transition).step() instanceof Step.Drop) {
-            return element != NOT_CHOSEN && drops[row.host()].get(element);
+    public boolean isSelected(Row transitionRow, int transitionIndex) {
+        int stepIndex = stepIndexesOf(transitionRow)[transitionIndex];
+        if (transitionRow.event(transitionIndex).step() instanceof Step.Drop) {
+            return stepIndex != NO_STEP_INDEX
+                    && selectedDropsByHost[transitionRow.host()].get(stepIndex);
         }
-        return elements[row.host()].get(element);
+        return selectedStepsByHost[transitionRow.host()].get(stepIndex);
     }
 
     /// Returns the fingerprint delta of a transition, including the removal of dead packets.
-    public long change(int[] state, Row row, int transition) {
-        tables.apply(state, row, transition, next);
-        return tables.change(state, row, transition) + deadPackets.clear(next);
+    public long fingerprintDelta(int[] state, Row transitionRow, int transitionIndex) {
+        transitionTables.apply(state, transitionRow, transitionIndex, successor);
+        return transitionTables.change(state, transitionRow, transitionIndex)
+                + deadPacketRemover.removeDeadPackets(successor);
     }
 
     /// Removes the dead packets from a newly reached state.
     ///
     /// @return the fingerprint delta of the removal
-    public long removeDeadPackets(Arrival state) {
-        long change = deadPackets.clear(state);
-        if (change != 0) {
-            reduction.markUsed();
+    public long removeDeadPackets(Arrival successorState) {
+        long fingerprintDelta = deadPacketRemover.removeDeadPackets(successorState);
+        if (fingerprintDelta != 0) {
+            reduction.markPruned();
         }
-        return change;
+        return fingerprintDelta;
     }
 
-    private int[] elementsOf(Row row) {
-        if (row.id() >= elementsOfRows.length) {
-            elementsOfRows = Arrays.copyOf(elementsOfRows, 2 * row.id() + 1);
+    private int[] stepIndexesOf(Row transitionRow) {
+        if (transitionRow.id() >= stepIndexesByRowId.length) {
+            stepIndexesByRowId = Arrays.copyOf(stepIndexesByRowId, 2 * transitionRow.id() + 1);
         }
-        var snapshot = elementsOfRows[row.id()];
-        if (snapshot == null) {
-            snapshot = new int[row.size()];
-            for (int t = 0; t < snapshot.length; t++) {
-                snapshot[t] = elementOf(row.event(t).step());
+        var stepIndexes = stepIndexesByRowId[transitionRow.id()];
+        if (stepIndexes == null) {
+            stepIndexes = new int[transitionRow.size()];
+            for (int transitionIndex = 0; transitionIndex < stepIndexes.length; transitionIndex++) {
+                stepIndexes[transitionIndex] =
+                        stepIndexOf(transitionRow.event(transitionIndex).step());
             }
-            elementsOfRows[row.id()] = snapshot;
+            stepIndexesByRowId[transitionRow.id()] = stepIndexes;
         }
-        return snapshot;
+        return stepIndexes;
     }
 
-    private int elementOf(Step step) {
+    private int stepIndexOf(Step step) {
         return switch (step) {
-            case Step.Taken taken ->
-                    taken.received().isPresent()
-                            ? graph.elementOf(graph.packetId(taken.received().get()))
-                            : graph.ownElement(
-                                    graph.instance().indexOf(taken.host()), taken.action());
+            case Step.Taken hostStep ->
+                    hostStep.received().isPresent()
+                            ? localGraph.deliveryStepOf(
+                                    localGraph.packetId(hostStep.received().get()))
+                            : localGraph.localStepIndexOf(
+                                    localGraph.instance().indexOf(hostStep.host()),
+                                    hostStep.action());
             case Step.Drop drop ->
                     drop.position() > 0
-                            ? NOT_CHOSEN
-                            : graph.elementOf(graph.packetId(drop.packet()));
-            case Step.Shared _, Step.Environmental _ -> NOT_CHOSEN;
+                            ? NO_STEP_INDEX
+                            : localGraph.deliveryStepOf(localGraph.packetId(drop.packet()));
+            case Step.Shared _, Step.Environmental _ -> NO_STEP_INDEX;
         };
     }
 }

@@ -1,5 +1,5 @@
 /// Partial-order reduction with stubborn sets, which prunes interleavings that cannot change
-/// the verdict. Start at [Reduction].
+/// the verdict. Start at [PartialOrderReducer].
 @NullMarked
 package dev.ironwright.explorer.partialorder;
 

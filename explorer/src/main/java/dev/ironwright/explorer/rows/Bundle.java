@@ -5,56 +5,65 @@ import java.util.List;
 /// The transitions of several transition-table rows.
 public final class Bundle extends Moves {
 
-    private static final int TRANSITION = 0;
-    private static final int ORDINAL = 1;
-    private static final int ACTION = 2;
-    private static final int STRIDE = 3;
+    private static final int ROW_TRANSITION_OFFSET = 0;
+    private static final int BUNDLE_INDEX_OFFSET = 1;
+    private static final int ACTION_INDEX_OFFSET = 2;
+    private static final int INTS_PER_TRANSITION = 3;
 
-    private final List<Row> rows;
-    private final Row[] moveRows;
-    private final int[] details;
+    private final List<Row> transitionRows;
+    private final Row[] rowByTransition;
+    private final int[] transitionDetails;
 
-    /// @param rows the rows in transition order
-    public Bundle(List<Row> rows) {
-        int size = 0;
-        int moves = 0;
-        boolean progresses = false;
-        for (var row : rows) {
-            size += row.size;
-            moves += row.moving.length;
-            progresses = progresses || row.progresses();
+    /// @param transitionRows the rows in transition order
+    public Bundle(List<Row> transitionRows) {
+        int transitionCount = 0;
+        int changingTransitionCount = 0;
+        boolean hasNonFaultTransition = false;
+        for (var transitionRow : transitionRows) {
+            transitionCount += transitionRow.size;
+            changingTransitionCount += transitionRow.stateChangingTransitions.length;
+            hasNonFaultTransition = hasNonFaultTransition || transitionRow.progresses();
         }
-        var moveData = new long[2 * moves];
-        super(moveData, size, progresses);
-        this.rows = rows;
-        moveRows = new Row[moves];
-        details = new int[STRIDE * moves];
-        int move = 0;
-        int first = 0;
-        for (var row : rows) {
+        var deltasAndFlags = new long[2 * changingTransitionCount];
+        super(deltasAndFlags, transitionCount, hasNonFaultTransition);
+        this.transitionRows = transitionRows;
+        rowByTransition = new Row[changingTransitionCount];
+        transitionDetails = new int[INTS_PER_TRANSITION * changingTransitionCount];
+        int changingTransitionIndex = 0;
+        int firstIndexOfRow = 0;
+        for (var transitionRow : transitionRows) {
 
-            for (int transition : row.moving) {
-                moveData[2 * move] = row.delta[transition];
-                moveData[2 * move + 1] =
-                        flags(
-                                row.changesMore(transition),
-                                row.host,
-                                row.onlyPacket(transition),
-                                row.events[transition].id());
-                moveRows[move] = row;
-                details[STRIDE * move + TRANSITION] = transition;
-                details[STRIDE * move + ORDINAL] = first + transition;
-                details[STRIDE * move + ACTION] = row.events[transition].action();
+            for (int indexInRow : transitionRow.stateChangingTransitions) {
+                deltasAndFlags[2 * changingTransitionIndex] = transitionRow.delta[indexInRow];
+                deltasAndFlags[2 * changingTransitionIndex + 1] =
+                        encodeFlags(
+                                transitionRow.hasStateDependentDelta(indexInRow),
+                                transitionRow.host,
+                                transitionRow.solePacketNumber(indexInRow),
+                                transitionRow.events[indexInRow].id());
+                rowByTransition[changingTransitionIndex] = transitionRow;
+                transitionDetails[
+                                INTS_PER_TRANSITION * changingTransitionIndex
+                                        + ROW_TRANSITION_OFFSET] =
+                        indexInRow;
+                transitionDetails[
+                                INTS_PER_TRANSITION * changingTransitionIndex
+                                        + BUNDLE_INDEX_OFFSET] =
+                        firstIndexOfRow + indexInRow;
+                transitionDetails[
+                                INTS_PER_TRANSITION * changingTransitionIndex
+                                        + ACTION_INDEX_OFFSET] =
+                        transitionRow.events[indexInRow].action();
 
-                move++;
+                changingTransitionIndex++;
             }
-            first += row.size;
+            firstIndexOfRow += transitionRow.size;
         }
     }
 
     /// Returns the rows in transition order.
     public List<Row> allRows() {
-        return rows;
+        return transitionRows;
     }
 
     /// Returns the number of non-empty rows.
@@ -62,46 +71,49 @@ public final class Bundle extends Moves {
     /// @deprecated use [#allRows]
     @Deprecated
     public int rows() {
-        return nonEmpty().size();
+        return nonEmptyRows().size();
     }
 
     /// Returns a non-empty row.
     ///
     /// @deprecated use [#allRows]
     @Deprecated
-    public Row row(int i) {
-        return nonEmpty().get(i);
+    public Row row(int rowIndex) {
+        return nonEmptyRows().get(rowIndex);
     }
 
     /// Returns the index of a non-empty row's first transition in this bundle.
     ///
     /// @deprecated use [#ordinalAt]
     @Deprecated
-    public int ordinal(int i) {
-        return nonEmpty().subList(0, i).stream().mapToInt(Row::size).sum();
+    public int ordinal(int rowIndex) {
+        return nonEmptyRows().subList(0, rowIndex).stream().mapToInt(Row::size).sum();
     }
 
-    private List<Row> nonEmpty() {
-        return rows.stream().filter(row -> row.size > 0).toList();
+    private List<Row> nonEmptyRows() {
+        return transitionRows.stream().filter(transitionRow -> transitionRow.size > 0).toList();
     }
 
     /// Returns the row that contains a move.
-    public Row rowAt(int move) {
-        return moveRows[move];
+    public Row rowAt(int changingTransitionIndex) {
+        return rowByTransition[changingTransitionIndex];
     }
 
     /// Returns a move's index among the transitions of its row.
-    public int transition(int move) {
-        return details[STRIDE * move + TRANSITION];
+    public int transition(int changingTransitionIndex) {
+        return transitionDetails[
+                INTS_PER_TRANSITION * changingTransitionIndex + ROW_TRANSITION_OFFSET];
     }
 
     @Override
-    public int ordinalAt(int move) {
-        return details[STRIDE * move + ORDINAL];
+    public int ordinalAt(int changingTransitionIndex) {
+        return transitionDetails[
+                INTS_PER_TRANSITION * changingTransitionIndex + BUNDLE_INDEX_OFFSET];
     }
 
     @Override
-    public int action(int move) {
-        return details[STRIDE * move + ACTION];
+    public int action(int changingTransitionIndex) {
+        return transitionDetails[
+                INTS_PER_TRANSITION * changingTransitionIndex + ACTION_INDEX_OFFSET];
     }
 }

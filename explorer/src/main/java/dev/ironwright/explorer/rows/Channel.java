@@ -3,7 +3,7 @@ package dev.ironwright.explorer.rows;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
-import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.ids.StableHash;
@@ -32,279 +32,295 @@ import java.util.stream.Stream;
 /// ids take the lock on the tables.
 public final class Channel {
 
-    private final Object lock;
-    private final int slot;
-    private final int from;
-    private final int to;
+    private final Object tablesLock;
+    private final int stateVectorSlot;
+    private final int senderIndex;
+    private final int receiverIndex;
     private final HostId source;
     private final HostId destination;
     private final Network network;
-    private final Interner messages;
-    private final GrowingArray<Sent> packets = new GrowingArray<>();
-    private final PacketNumbers numbers;
-    private final Map<Content, Integer> ids = new HashMap<>();
-    private final GrowingArray<ImmutableIntArray> contents = new GrowingArray<>();
-    private final Map<ImmutableIntArray, Integer> bundleIds = new HashMap<>();
-    private final List<ImmutableIntArray> bundles = new ArrayList<>();
-    private final PairMap after = new PairMap();
-    private final PairMap afterTakingCache = new PairMap();
-    private final RowMap[] rows;
-    private final RowMap[] packetRows;
-    private final RowMap faultRows = new RowMap();
-    private final Predicate<Message> received;
-    private final Set<Class<?>> kinds = new HashSet<>();
-    private final Set<Class<?>> repeatedKinds = ConcurrentHashMap.newKeySet();
-    private final Runnable newKind;
-    private volatile int[] receivable = new int[16];
-    private volatile int[] lengths = new int[16];
-    private volatile int[][] deliverable = new int[16][];
-    private final ContentMasks masks;
+    private final Interner messageInterner;
+    private final AppendOnlyArray<SentPacket> packetsByMessageId = new AppendOnlyArray<>();
+    private final PacketNumbers packetNumbering;
+    private final Map<ContentKey, Integer> idsByContent = new HashMap<>();
+    private final AppendOnlyArray<ImmutableIntArray> messageIdsByContent = new AppendOnlyArray<>();
+    private final Map<ImmutableIntArray, Integer> idsByMessageList = new HashMap<>();
+    private final List<ImmutableIntArray> messageListsById = new ArrayList<>();
+    private final PairMap afterSendingCache = new PairMap();
+    private final PairMap afterReceivingCache = new PairMap();
+    private final RowMap[] deliveryRowsByTick;
+    private final RowMap[] singlePacketRowsByTick;
+    private final RowMap faultTransitionRows = new RowMap();
+    private final Predicate<Message> isReceivable;
+    private final Set<Class<?>> sentMessageTypes = new HashSet<>();
+    private final Set<Class<?>> duplicatedMessageTypes = ConcurrentHashMap.newKeySet();
+    private final Runnable onNewMessageType;
+    private volatile int[] receivableContentIds = new int[16];
+    private volatile int[] packetCountByContent = new int[16];
+    private volatile int[][] deliverableIdsByContent = new int[16][];
+    private final ChannelContentBitmasks contentMasks;
 
-    private final GrowingArray<int[]> bundleNumbers = new GrowingArray<>();
-    private volatile long[] everSentBits = {};
-    private final long salt;
+    private final AppendOnlyArray<int[]> packetNumbersByMessageList = new AppendOnlyArray<>();
+    private volatile long[] sentPacketMasks = {};
+    private final long hashSalt;
     private volatile long[] contentHashes = new long[16];
 
     /// The configuration shared by all network channels of a model.
-    /// @param ticks the number of possible clock values
-    /// @param lock the lock on the tables
-    record Setting(
+    /// @param clockValueCount the number of possible clock values
+    /// @param tablesLock the lock on the tables
+    record SharedSettings(
             List<HostId> hosts,
             Network network,
-            int ticks,
+            int clockValueCount,
             StateEquivalence equivalence,
-            PacketNumbers numbers,
-            Object lock) {}
+            PacketNumbers packetNumbering,
+            Object tablesLock) {}
 
     /// A packet that was sent on this channel.
     ///
-    /// @param hash the [StableHash] of its message
-    private record Sent(PacketNumbers.Entry numbered, long hash) {}
+    /// @param messageHash the [StableHash] of its message
+    private record SentPacket(PacketNumbers.Entry numberedPacket, long messageHash) {}
 
     /// A map key that is hashed by its word, because lists of small ids often collide.
-    private record Content(ImmutableIntArray messages, long word) {
+    private record ContentKey(ImmutableIntArray messageIds, long contentHash) {
         @Override
         public int hashCode() {
-            return Long.hashCode(word);
+            return Long.hashCode(contentHash);
         }
     }
 
-    /// @param received tests whether some action of the destination can receive a message
-    /// @param newKind called when a message type is first sent on this channel
+    /// @param isReceivable tests whether some action of the destination can receive a message
+    /// @param onNewMessageType called when a message type is first sent on this channel
     Channel(
-            int slot,
-            int from,
-            int to,
-            Setting setting,
-            Predicate<Message> received,
-            Runnable newKind) {
-        lock = setting.lock;
-        masks = new ContentMasks(lock);
-        this.slot = slot;
-        this.from = from;
-        this.to = to;
-        this.network = setting.network;
-        this.received = received;
-        numbers = setting.numbers;
-        this.newKind = newKind;
-        rows = Stream.generate(RowMap::new).limit(setting.ticks + 1L).toArray(RowMap[]::new);
-        packetRows = Stream.generate(RowMap::new).limit(rows.length).toArray(RowMap[]::new);
-        source = setting.hosts.get(from);
-        destination = setting.hosts.get(to);
-        var name = source + "→" + destination;
-        messages = new Interner(name, setting.equivalence);
-        salt = StableHash.of(name);
-        content(ImmutableIntArray.of());
+            int stateVectorSlot,
+            int senderIndex,
+            int receiverIndex,
+            SharedSettings sharedSettings,
+            Predicate<Message> isReceivable,
+            Runnable onNewMessageType) {
+        tablesLock = sharedSettings.tablesLock;
+        contentMasks = new ChannelContentBitmasks(tablesLock);
+        this.stateVectorSlot = stateVectorSlot;
+        this.senderIndex = senderIndex;
+        this.receiverIndex = receiverIndex;
+        this.network = sharedSettings.network;
+        this.isReceivable = isReceivable;
+        packetNumbering = sharedSettings.packetNumbering;
+        this.onNewMessageType = onNewMessageType;
+        deliveryRowsByTick =
+                Stream.generate(RowMap::new)
+                        .limit(sharedSettings.clockValueCount + 1L)
+                        .toArray(RowMap[]::new);
+        singlePacketRowsByTick =
+                Stream.generate(RowMap::new)
+                        .limit(deliveryRowsByTick.length)
+                        .toArray(RowMap[]::new);
+        source = sharedSettings.hosts.get(senderIndex);
+        destination = sharedSettings.hosts.get(receiverIndex);
+        var channelName = source + "→" + destination;
+        messageInterner = new Interner(channelName, sharedSettings.equivalence);
+        hashSalt = StableHash.of(channelName);
+        internContent(ImmutableIntArray.of());
     }
 
     /// Returns the state-vector slot that holds the id of this channel's content.
     public int slot() {
-        return slot;
+        return stateVectorSlot;
     }
 
     /// Returns the index of the sending host.
     public int from() {
-        return from;
+        return senderIndex;
     }
 
     /// Returns the index of the receiving host.
     public int to() {
-        return to;
+        return receiverIndex;
     }
 
     /// Returns the packets of a content: in send order on an ordered network, and otherwise by
     /// message id.
-    public List<Packet<?>> packets(int content) {
-        return contents.get(content).stream().<Packet<?>>mapToObj(this::packet).toList();
+    public List<Packet<?>> packets(int contentId) {
+        return messageIdsByContent.get(contentId).stream()
+                .<Packet<?>>mapToObj(this::packet)
+                .toList();
     }
 
     /// Returns the delivery rows, keyed by receiver state and channel content.
     ///
-    /// @param tick the clock value that the actions read, or -1
-    public RowMap rows(int tick) {
-        return rows[tick + 1];
+    /// @param clockTick the clock value that the actions read, or -1
+    public RowMap rows(int clockTick) {
+        return deliveryRowsByTick[clockTick + 1];
     }
 
     /// Returns the delivery rows of the actions that read no clock.
     public RowMap rows() {
-        return rows[0];
+        return deliveryRowsByTick[0];
     }
 
-    /// Like [#rows(int)], keyed by receiver state and message.
-    public RowMap packetRows(int tick) {
-        return packetRows[tick + 1];
+    /// Like [#deliveryRowsByTick(int)], keyed by receiver state and message.
+    public RowMap packetRows(int clockTick) {
+        return singlePacketRowsByTick[clockTick + 1];
     }
 
     /// Returns the drop and duplication rows, keyed by channel content and environment.
     public RowMap disturbed() {
-        return faultRows;
+        return faultTransitionRows;
     }
 
     /// Returns the number of packets in a content.
-    public int length(int content) {
-        return lengths[content];
+    public int length(int contentId) {
+        return packetCountByContent[contentId];
     }
 
     /// Returns the message ids of a content.
-    public ImmutableIntArray content(int id) {
-        return contents.get(id);
+    public ImmutableIntArray content(int contentId) {
+        return messageIdsByContent.get(contentId);
     }
 
     /// Returns true if a message of this type was ever sent on this channel.
-    public boolean carries(Class<?> type) {
-        synchronized (lock) {
-            return kinds.stream().anyMatch(type::isAssignableFrom);
+    public boolean carries(Class<?> messageType) {
+        synchronized (tablesLock) {
+            return sentMessageTypes.stream().anyMatch(messageType::isAssignableFrom);
         }
     }
 
     /// Returns every packet that was ever sent on this channel, by message id.
     public List<Packet<?>> everSent() {
-        return packets.toList().stream().<Packet<?>>map(it -> it.numbered.packet()).toList();
+        return packetsByMessageId.toList().stream()
+                .<Packet<?>>map(it -> it.numberedPacket.packet())
+                .toList();
     }
 
     /// Returns the packet of a message id.
-    public Packet<?> packet(int message) {
-        return packets.get(message).numbered.packet();
+    public Packet<?> packet(int messageId) {
+        return packetsByMessageId.get(messageId).numberedPacket.packet();
     }
 
     /// Returns the [StableHash] of a message.
-    public long hash(int message) {
-        return packets.get(message).hash;
+    public long hash(int messageId) {
+        return packetsByMessageId.get(messageId).messageHash;
     }
 
     public int message(Message message) {
-        synchronized (lock) {
-            int id = messages.id(message);
-            if (id == packets.size()) {
+        synchronized (tablesLock) {
+            int messageId = messageInterner.id(message);
+            if (messageId == packetsByMessageId.size()) {
                 var packet = new Packet<>(source, destination, message);
-                packets.add(
-                        new Sent(
-                                numbers.add(this, id, packet, received.test(message)),
+                packetsByMessageId.add(
+                        new SentPacket(
+                                packetNumbering.registerPacket(
+                                        this, messageId, packet, isReceivable.test(message)),
                                 StableHash.of(message)));
-                addToEverSent(number(id));
-                if (kinds.add(message.getClass())) {
-                    newKind.run();
+                addToSentPacketMasks(packetNumberOf(messageId));
+                if (sentMessageTypes.add(message.getClass())) {
+                    onNewMessageType.run();
                 }
             }
-            return id;
+            return messageId;
         }
     }
 
     /// Returns the id of a *bundle*: the messages that one step sends on this channel, in
     /// order.
     public int bundle(List<Message> sentMessages) {
-        synchronized (lock) {
-            var bundle = ImmutableIntArray.copyOf(sentMessages.stream().mapToInt(this::message));
-            var cached = bundleIds.putIfAbsent(bundle, bundles.size());
-            if (cached != null) {
-                return cached;
+        synchronized (tablesLock) {
+            var messageIds =
+                    ImmutableIntArray.copyOf(sentMessages.stream().mapToInt(this::message));
+            var existingId = idsByMessageList.putIfAbsent(messageIds, messageListsById.size());
+            if (existingId != null) {
+                return existingId;
             }
-            bundles.add(bundle);
-            var packetNumbers = new int[bundle.length()];
-            Arrays.setAll(packetNumbers, i -> number(bundle.get(i)));
+            messageListsById.add(messageIds);
+            var packetNumbers = new int[messageIds.length()];
+            Arrays.setAll(packetNumbers, i -> packetNumberOf(messageIds.get(i)));
             Arrays.sort(packetNumbers);
-            return bundleNumbers.add(withoutRepeats(packetNumbers));
+            return packetNumbersByMessageList.add(withoutDuplicates(packetNumbers));
         }
     }
 
     /// Returns the number of a message's packet among those of all channels.
-    int number(int message) {
-        return packets.get(message).numbered.number();
+    int packetNumberOf(int messageId) {
+        return packetsByMessageId.get(messageId).numberedPacket.number();
     }
 
     /// Returns the distinct numbers of a bundle's packets.
-    int[] numbersOfBundle(int bundle) {
-        return bundleNumbers.get(bundle);
+    int[] packetNumbersOf(int messageListId) {
+        return packetNumbersByMessageList.get(messageListId);
     }
 
     /// Returns the number of a bundle's packet, or -1 if it has several.
-    public int onlyPacket(int bundle) {
-        var bundleNumbers = numbersOfBundle(bundle);
-        return bundleNumbers.length == 1 ? bundleNumbers[0] : -1;
+    public int onlyPacket(int messageListId) {
+        var packetNumbers = packetNumbersOf(messageListId);
+        return packetNumbers.length == 1 ? packetNumbers[0] : -1;
     }
 
     /// Returns the packets with a bit that were ever sent here, as pairs of a word's index
     /// and a mask.
-    long[] everSentBits() {
-        return everSentBits;
+    long[] sentPacketMasks() {
+        return sentPacketMasks;
     }
 
-    private void addToEverSent(int number) {
-        if (number < PacketNumbers.BITS) {
-            var cached = everSentBits;
-            boolean sameWord = cached.length > 0 && cached[cached.length - 2] == number >>> 6;
-            var extendedMasks = Arrays.copyOf(cached, sameWord ? cached.length : cached.length + 2);
-            extendedMasks[extendedMasks.length - 2] = number / Long.SIZE;
-            extendedMasks[extendedMasks.length - 1] |= 1L << number;
-            everSentBits = extendedMasks;
+    private void addToSentPacketMasks(int packetNumber) {
+        if (packetNumber < PacketNumbers.BITS) {
+            var oldMasks = sentPacketMasks;
+            boolean isInLastMaskWord =
+                    oldMasks.length > 0 && oldMasks[oldMasks.length - 2] == packetNumber >>> 6;
+            var extendedMasks =
+                    Arrays.copyOf(
+                            oldMasks, isInLastMaskWord ? oldMasks.length : oldMasks.length + 2);
+            extendedMasks[extendedMasks.length - 2] = packetNumber / Long.SIZE;
+            extendedMasks[extendedMasks.length - 1] |= 1L << packetNumber;
+            sentPacketMasks = extendedMasks;
         }
     }
 
     /// Returns the term that a message adds to the hash of an unordered content.
-    long term(int message) {
-        return StableHash.mix(messages.word(message));
+    long hashContributionOf(int messageId) {
+        return StableHash.mix(messageInterner.word(messageId));
     }
 
     /// Returns the word of an unordered content that is not empty, from the sum of its terms.
-    long wordOfTerms(long sum) {
-        return StableHash.mix(salt + sum);
+    long hashFromContributions(long contributionSum) {
+        return StableHash.mix(hashSalt + contributionSum);
     }
 
     /// Returns the cached content after sending a bundle, or [PairMap#ABSENT].
-    public int afterSending(int content, int bundle) {
-        return after.get(content, bundle);
+    public int afterSending(int contentId, int messageListId) {
+        return afterSendingCache.get(contentId, messageListId);
     }
 
     /// Computes and caches the content after sending a bundle.
-    public int computeAfterSending(int content, int bundle) {
-        synchronized (lock) {
-            int cached = after.get(content, bundle);
-            if (cached != PairMap.ABSENT) {
-                return cached;
+    public int computeAfterSending(int contentId, int messageListId) {
+        synchronized (tablesLock) {
+            int cachedContentId = afterSendingCache.get(contentId, messageListId);
+            if (cachedContentId != PairMap.ABSENT) {
+                return cachedContentId;
             }
-            var before = contents.get(content);
-            var sentIds = bundles.get(bundle);
-            var combinedContent = ImmutableIntArray.builder(before.length() + sentIds.length());
-            int id =
-                    content(
-                            normalize(
+            var oldMessageIds = messageIdsByContent.get(contentId);
+            var sentMessageIds = messageListsById.get(messageListId);
+            var combinedContent =
+                    ImmutableIntArray.builder(oldMessageIds.length() + sentMessageIds.length());
+            int newContentId =
+                    internContent(
+                            normalizeMessageIds(
                                     combinedContent
-                                            .addAll(before)
-                                            .addAll(sentIds)
+                                            .addAll(oldMessageIds)
+                                            .addAll(sentMessageIds)
                                             .build()
                                             .toArray()));
-            after.put(content, bundle, id);
-            return id;
+            afterSendingCache.put(contentId, messageListId, newContentId);
+            return newContentId;
         }
     }
 
     /// Returns a hash of the messages in a bundle.
-    public long wordOfBundle(int bundle) {
-        synchronized (lock) {
-            long bundleHash = salt;
-            var sent = bundles.get(bundle);
-            for (int i = 0; i < sent.length(); i++) {
-                bundleHash = StableHash.sequence(bundleHash, messages.word(sent.get(i)));
+    public long wordOfBundle(int messageListId) {
+        synchronized (tablesLock) {
+            long bundleHash = hashSalt;
+            var sentIds = messageListsById.get(messageListId);
+            for (int i = 0; i < sentIds.length(); i++) {
+                bundleHash = StableHash.sequence(bundleHash, messageInterner.word(sentIds.get(i)));
             }
             return bundleHash;
         }
@@ -313,199 +329,211 @@ public final class Channel {
     /// Normalizes a list of sent message ids, so that equivalent channel contents are equal.
     /// Sorts the ids unless the network is ordered, and removes repeats if the network
     /// duplicates packets. Overwrites the array.
-    private ImmutableIntArray normalize(int[] sentIds) {
+    private ImmutableIntArray normalizeMessageIds(int[] sentMessageIds) {
         if (!network.ordered()) {
-            Arrays.sort(sentIds);
+            Arrays.sort(sentMessageIds);
         }
-        return ImmutableIntArray.copyOf(network.consumes() ? sentIds : withoutRepeats(sentIds));
+        return ImmutableIntArray.copyOf(
+                network.consumes() ? sentMessageIds : withoutDuplicates(sentMessageIds));
     }
 
     /// Removes adjacent duplicates. Overwrites the array.
-    private static int[] withoutRepeats(int[] sorted) {
-        int length = 0;
-        for (int message : sorted) {
-            if (length == 0 || sorted[length - 1] != message) {
-                sorted[length++] = message;
+    private static int[] withoutDuplicates(int[] sortedIds) {
+        int distinctCount = 0;
+        for (int messageId : sortedIds) {
+            if (distinctCount == 0 || sortedIds[distinctCount - 1] != messageId) {
+                sortedIds[distinctCount++] = messageId;
             }
         }
-        return Arrays.copyOf(sorted, length);
+        return Arrays.copyOf(sortedIds, distinctCount);
     }
 
     /// Returns the cached content after a deliverable message is received, or [PairMap#ABSENT].
-    public int afterTaking(int content, int message) {
-        return afterTakingCache.get(content, network.ordered() ? 0 : message);
+    public int afterTaking(int contentId, int messageId) {
+        return afterReceivingCache.get(contentId, network.ordered() ? 0 : messageId);
     }
 
     /// Computes and caches the content after a deliverable message is received.
-    public int computeAfterTaking(int content, int message) {
-        synchronized (lock) {
-            int id = without(content, contents.get(content).indexOf(message));
-            afterTakingCache.put(content, network.ordered() ? 0 : message, id);
-            return id;
+    public int computeAfterTaking(int contentId, int messageId) {
+        synchronized (tablesLock) {
+            int newContentId =
+                    without(contentId, messageIdsByContent.get(contentId).indexOf(messageId));
+            afterReceivingCache.put(contentId, network.ordered() ? 0 : messageId, newContentId);
+            return newContentId;
         }
     }
 
     /// Returns the distinct messages of a content that can be delivered next, in transition
     /// order. The array must not be modified.
-    public int[] deliverable(int content) {
-        return deliverable[content];
+    public int[] deliverable(int contentId) {
+        return deliverableIdsByContent[contentId];
     }
 
     /// Returns true if the current thread holds the lock on the tables, for assertions.
-    boolean holdsLock() {
-        return Thread.holdsLock(lock);
+    boolean holdsTablesLock() {
+        return Thread.holdsLock(tablesLock);
     }
 
-    ContentMasks masks() {
-        return masks;
+    ChannelContentBitmasks contentMasks() {
+        return contentMasks;
     }
 
     /// Returns the content with the packet at this index removed.
-    public int without(int content, int index) {
-        synchronized (lock) {
-            var messageIds = contents.get(content);
+    public int without(int contentId, int packetIndex) {
+        synchronized (tablesLock) {
+            var messageIds = messageIdsByContent.get(contentId);
             var remainingIds = ImmutableIntArray.builder(messageIds.length() - 1);
             for (int i = 0; i < messageIds.length(); i++) {
-                if (i != index) {
+                if (i != packetIndex) {
                     remainingIds.add(messageIds.get(i));
                 }
             }
-            return content(remainingIds.build());
+            return internContent(remainingIds.build());
         }
     }
 
     /// Returns the content with the packet at this index duplicated.
-    public int twice(int content, int index) {
-        synchronized (lock) {
-            var messageIds = contents.get(content);
-            var withDuplicate = ImmutableIntArray.builder(messageIds.length() + 1);
-            withDuplicate.addAll(messageIds.subArray(0, index + 1));
-            withDuplicate.addAll(messageIds.subArray(index, messageIds.length()));
-            return content(withDuplicate.build());
+    public int twice(int contentId, int packetIndex) {
+        synchronized (tablesLock) {
+            var messageIds = messageIdsByContent.get(contentId);
+            var idsWithDuplicate = ImmutableIntArray.builder(messageIds.length() + 1);
+            idsWithDuplicate.addAll(messageIds.subArray(0, packetIndex + 1));
+            idsWithDuplicate.addAll(messageIds.subArray(packetIndex, messageIds.length()));
+            return internContent(idsWithDuplicate.build());
         }
     }
 
     /// Returns the id of the content that results from sending these messages in order.
     public int contentOf(List<Message> sentMessages) {
-        synchronized (lock) {
-            return content(normalize(sentMessages.stream().mapToInt(this::message).toArray()));
+        synchronized (tablesLock) {
+            return internContent(
+                    normalizeMessageIds(sentMessages.stream().mapToInt(this::message).toArray()));
         }
     }
 
     /// Returns the id of a normalized content. The caller must hold the lock on the tables.
-    int content(ImmutableIntArray content) {
-        assert Thread.holdsLock(lock);
-        var key = new Content(content, hashContent(content));
-        var cached = ids.get(key);
-        if (cached != null) {
-            return cached;
+    int internContent(ImmutableIntArray messageIds) {
+        assert Thread.holdsLock(tablesLock);
+        var contentKey = new ContentKey(messageIds, hashContent(messageIds));
+        var existingId = idsByContent.get(contentKey);
+        if (existingId != null) {
+            return existingId;
         }
-        int id = contents.size();
-        if (id == contentHashes.length) {
-            contentHashes = Arrays.copyOf(contentHashes, 2 * id);
-            receivable = Arrays.copyOf(receivable, 2 * id);
-            lengths = Arrays.copyOf(lengths, 2 * id);
-            deliverable = Arrays.copyOf(deliverable, 2 * id);
+        int contentId = messageIdsByContent.size();
+        if (contentId == contentHashes.length) {
+            contentHashes = Arrays.copyOf(contentHashes, 2 * contentId);
+            receivableContentIds = Arrays.copyOf(receivableContentIds, 2 * contentId);
+            packetCountByContent = Arrays.copyOf(packetCountByContent, 2 * contentId);
+            deliverableIdsByContent = Arrays.copyOf(deliverableIdsByContent, 2 * contentId);
         }
-        contentHashes[id] = key.word;
+        contentHashes[contentId] = contentKey.contentHash;
 
-        masks.reserve(id);
-        for (int i = 0; i < content.length(); i++) {
-            masks.add(id, number(content.get(i)));
+        contentMasks.ensureCapacityFor(contentId);
+        for (int i = 0; i < messageIds.length(); i++) {
+            contentMasks.addPacket(contentId, packetNumberOf(messageIds.get(i)));
         }
-        lengths[id] = content.length();
-        contents.add(content);
-        if (network.consumes() && content.length() > 1) {
-            recordCopies(content);
+        packetCountByContent[contentId] = messageIds.length();
+        messageIdsByContent.add(messageIds);
+        if (network.consumes() && messageIds.length() > 1) {
+            recordDuplicatedTypes(messageIds);
         }
-        ids.put(key, id);
-        var next = deliverableOf(content);
-        deliverable[id] = next;
-        boolean allAffectDelivery = network.consumes() || next.length == content.length();
-        int relevantContent = allAffectDelivery ? id : content(ImmutableIntArray.copyOf(next));
-        receivable[id] = relevantContent;
-        return id;
+        idsByContent.put(contentKey, contentId);
+        var deliverableIds = deliverableIdsOf(messageIds);
+        deliverableIdsByContent[contentId] = deliverableIds;
+        boolean allAffectDelivery =
+                network.consumes() || deliverableIds.length == messageIds.length();
+        int receivableContentId =
+                allAffectDelivery
+                        ? contentId
+                        : internContent(ImmutableIntArray.copyOf(deliverableIds));
+        receivableContentIds[contentId] = receivableContentId;
+        return contentId;
     }
 
-    private int[] deliverableOf(ImmutableIntArray content) {
+    private int[] deliverableIdsOf(ImmutableIntArray messageIds) {
         if (network.ordered()) {
-            return content.subArray(0, Math.min(1, content.length())).toArray();
+            return messageIds.subArray(0, Math.min(1, messageIds.length())).toArray();
         }
-        var next = withoutRepeats(content.toArray());
-        int length = 0;
-        for (int message : next) {
-            if (packets.get(message).numbered.receivable()) {
-                next[length++] = message;
+        var deliverableIds = withoutDuplicates(messageIds.toArray());
+        int deliverableCount = 0;
+        for (int messageId : deliverableIds) {
+            if (packetsByMessageId.get(messageId).numberedPacket.receivable()) {
+                deliverableIds[deliverableCount++] = messageId;
             }
         }
-        return Arrays.copyOf(next, length);
+        return Arrays.copyOf(deliverableIds, deliverableCount);
     }
 
-    private void recordCopies(ImmutableIntArray content) {
-        var seenMessages = new BitSet();
-        for (int i = 0; i < content.length(); i++) {
-            int message = content.get(i);
-            if (seenMessages.get(message)) {
-                repeatedKinds.add(packet(message).message().getClass());
+    private void recordDuplicatedTypes(ImmutableIntArray messageIds) {
+        var seenMessageIds = new BitSet();
+        for (int i = 0; i < messageIds.length(); i++) {
+            int messageId = messageIds.get(i);
+            if (seenMessageIds.get(messageId)) {
+                duplicatedMessageTypes.add(packet(messageId).message().getClass());
             }
-            seenMessages.set(message);
+            seenMessageIds.set(messageId);
         }
     }
 
     /// Returns true if some content so far has had two equal messages of this type.
-    public boolean hadCopies(Class<?> type) {
-        return repeatedKinds.stream().anyMatch(type::isAssignableFrom);
+    public boolean hadCopies(Class<?> messageType) {
+        return duplicatedMessageTypes.stream().anyMatch(messageType::isAssignableFrom);
     }
 
     /// Returns the part of a content that affects delivery. On a duplicating network, this
     /// excludes packets that no action of the destination can receive.
-    public int whatMatters(int content) {
-        return receivable[content];
+    public int whatMatters(int contentId) {
+        return receivableContentIds[contentId];
     }
 
     /// Returns the contribution of this channel's content to a state's fingerprint. An empty
     /// channel contributes 0, so creating a channel changes no fingerprint.
-    private long hashContent(ImmutableIntArray content) {
-        long hash = network.ordered() ? salt : 0;
-        for (int i = 0; i < content.length(); i++) {
-            int message = content.get(i);
-            hash =
+    private long hashContent(ImmutableIntArray messageIds) {
+        long contentHash = network.ordered() ? hashSalt : 0;
+        for (int i = 0; i < messageIds.length(); i++) {
+            int messageId = messageIds.get(i);
+            contentHash =
                     network.ordered()
-                            ? StableHash.sequence(hash, messages.word(message))
-                            : hash + term(message);
+                            ? StableHash.sequence(contentHash, messageInterner.word(messageId))
+                            : contentHash + hashContributionOf(messageId);
         }
-        return content.isEmpty() ? 0 : network.ordered() ? StableHash.mix(hash) : wordOfTerms(hash);
+        return messageIds.isEmpty()
+                ? 0
+                : network.ordered()
+                        ? StableHash.mix(contentHash)
+                        : hashFromContributions(contentHash);
     }
 
-    public long word(int content) {
-        return contentHashes[content];
+    public long word(int contentId) {
+        return contentHashes[contentId];
     }
 
     /// Returns the fingerprint delta between two contents.
-    public long change(int before, int after) {
-        var cached = contentHashes;
-        return cached[after] - cached[before];
+    public long change(int oldContentId, int newContentId) {
+        var hashesSnapshot = contentHashes;
+        return hashesSnapshot[newContentId] - hashesSnapshot[oldContentId];
     }
 
     /// Returns the content that consists of exactly one bundle.
-    public int contentOfBundle(int bundle) {
-        synchronized (lock) {
-            return content(normalize(bundles.get(bundle).toArray()));
+    public int contentOfBundle(int messageListId) {
+        synchronized (tablesLock) {
+            return internContent(
+                    normalizeMessageIds(messageListsById.get(messageListId).toArray()));
         }
     }
 
     /// Returns the messages that were ever sent on this channel.
     public Interner messages() {
-        return messages;
+        return messageInterner;
     }
 
     /// Returns the number of distinct messages sent so far, which bounds their ids.
     public int sent() {
-        return packets.size();
+        return packetsByMessageId.size();
     }
 
     /// Returns the number of contents interned so far.
     public int size() {
-        return contents.size();
+        return messageIdsByContent.size();
     }
 }

@@ -11,50 +11,59 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// in order of first use.
 public final class Channels {
 
-    private final Channel.Setting setting;
-    private final Object lock;
-    private final int firstSlot;
-    private final Receives receives;
+    private final Channel.SharedSettings channelSettings;
+    private final Object tablesLock;
+    private final int firstChannelSlot;
+    private final Receives canReceive;
     private final Channel[][] channelsByEndpoints;
     private volatile Channel[] allChannels = new Channel[0];
-    private final AtomicInteger kinds = new AtomicInteger();
+    private final AtomicInteger channelMessageTypeCount = new AtomicInteger();
 
     /// Tests whether a host has an action that can receive a message.
     @FunctionalInterface
     public interface Receives {
-        boolean test(int host, Message message);
+        boolean test(int hostIndex, Message message);
     }
 
-    /// @param fewBits whether only a few packets get a bit in a [PacketSet], for tests
-    public Channels(Instance instance, int firstSlot, boolean fewBits, Receives receives) {
-        this(instance, firstSlot, fewBits, receives, new Object());
-    }
-
-    /// @param lock the lock on the tables, which guards all changes to the channels
+    /// @param limitsPacketBitsForTests whether only a few packets get a bit in a [PacketSet],
+    ///     for tests
     public Channels(
-            Instance instance, int firstSlot, boolean fewBits, Receives receives, Object lock) {
-        this.lock = lock;
+            Instance instance,
+            int firstChannelSlot,
+            boolean limitsPacketBitsForTests,
+            Receives canReceive) {
+        this(instance, firstChannelSlot, limitsPacketBitsForTests, canReceive, new Object());
+    }
+
+    /// @param tablesLock the lock on the tables, which guards all changes to the channels
+    public Channels(
+            Instance instance,
+            int firstChannelSlot,
+            boolean limitsPacketBitsForTests,
+            Receives canReceive,
+            Object tablesLock) {
+        this.tablesLock = tablesLock;
         var setup = instance.setup();
-        int ticks = setup.faults().clocks().map(clocks -> clocks.last() + 1).orElse(0);
-        setting =
-                new Channel.Setting(
+        int clockValueCount = setup.faults().clocks().map(clocks -> clocks.last() + 1).orElse(0);
+        channelSettings =
+                new Channel.SharedSettings(
                         instance.hosts(),
                         setup.network(),
-                        ticks,
+                        clockValueCount,
                         StateEquivalence.of(instance.model()),
-                        new PacketNumbers(instance.hosts().size(), fewBits),
-                        lock);
-        this.firstSlot = firstSlot;
-        this.receives = receives;
+                        new PacketNumbers(instance.hosts().size(), limitsPacketBitsForTests),
+                        tablesLock);
+        this.firstChannelSlot = firstChannelSlot;
+        this.canReceive = canReceive;
         channelsByEndpoints = new Channel[instance.hosts().size()][instance.hosts().size()];
     }
 
-    Object lock() {
-        return lock;
+    Object tablesLock() {
+        return tablesLock;
     }
 
     public PacketNumbers numbers() {
-        return setting.numbers();
+        return channelSettings.packetNumbering();
     }
 
     public Channel[] all() {
@@ -63,27 +72,27 @@ public final class Channels {
 
     /// Returns the number of distinct pairs of channel and message type used so far.
     public int kinds() {
-        return kinds.get();
+        return channelMessageTypeCount.get();
     }
 
     /// Returns the channel between two hosts, creating it if necessary.
-    public Channel between(int from, int to) {
-        synchronized (lock) {
-            if (channelsByEndpoints[from][to] == null) {
+    public Channel between(int senderIndex, int receiverIndex) {
+        synchronized (tablesLock) {
+            if (channelsByEndpoints[senderIndex][receiverIndex] == null) {
                 var channel =
                         new Channel(
-                                firstSlot + allChannels.length,
-                                from,
-                                to,
-                                setting,
-                                message -> receives.test(to, message),
-                                kinds::incrementAndGet);
-                channelsByEndpoints[from][to] = channel;
+                                firstChannelSlot + allChannels.length,
+                                senderIndex,
+                                receiverIndex,
+                                channelSettings,
+                                message -> canReceive.test(receiverIndex, message),
+                                channelMessageTypeCount::incrementAndGet);
+                channelsByEndpoints[senderIndex][receiverIndex] = channel;
                 var extendedChannels = Arrays.copyOf(allChannels, allChannels.length + 1);
                 extendedChannels[allChannels.length] = channel;
                 allChannels = extendedChannels;
             }
-            return channelsByEndpoints[from][to];
+            return channelsByEndpoints[senderIndex][receiverIndex];
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param moved the state of the acting host, or the shared variables, before the step
 public record Event(int id, int action, Step step, Optional<Object> moved) {
 
-    public Event(int id, int action, Step step) {
-        this(id, action, step, Optional.empty());
+    public Event(int eventId, int actionIndex, Step step) {
+        this(eventId, actionIndex, step, Optional.empty());
     }
 }

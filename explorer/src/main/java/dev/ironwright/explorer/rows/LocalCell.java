@@ -38,15 +38,16 @@ public record LocalCell(
         Outcome<?> answer) {
 
     /// Returns a copy with the given unconstrained result.
-    public LocalCell answering(Outcome<?> unconstrained) {
-        return new LocalCell(key, action, state, read, outcome, moves, reason, unconstrained);
+    public LocalCell answering(Outcome<?> unconstrainedOutcome) {
+        return new LocalCell(
+                key, action, state, read, outcome, moves, reason, unconstrainedOutcome);
     }
 
     /// Converts this cell to model values.
     ///
     /// @param hosts the hosts of the instance
     public Cell asValue(List<HostId> hosts) {
-        boolean readsMore =
+        boolean hasExtraInput =
                 switch (action.action()) {
                     case HostAction<?> _, SharedAction<?> _ -> false;
                     case Receive<?, ?> _,
@@ -60,7 +61,7 @@ public record LocalCell(
                 key.host < 0 ? Optional.empty() : Optional.of(hosts.get(key.host)),
                 action.action(),
                 state,
-                readsMore ? Optional.of(read) : Optional.empty(),
+                hasExtraInput ? Optional.of(read) : Optional.empty(),
                 outcome,
                 answer);
     }

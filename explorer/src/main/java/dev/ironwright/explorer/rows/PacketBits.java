@@ -13,63 +13,63 @@ import java.util.Arrays;
 public final class PacketBits {
 
     /// The bits of a word that a slot holds. Slots cannot be negative.
-    static final int SLOT_BITS = Integer.SIZE - 1;
+    static final int BITS_PER_SLOT = Integer.SIZE - 1;
 
-    private static final int MARKER = Integer.MAX_VALUE;
+    private static final int BITSET_FORM_MARKER = Integer.MAX_VALUE;
 
     private final Channels channels;
-    private final PacketNumbers numbers;
+    private final PacketNumbers packetNumbering;
     private final int firstChannelSlot;
 
     /// @param firstChannelSlot the first channel slot
     public PacketBits(Channels channels, int firstChannelSlot) {
         this.channels = channels;
         this.firstChannelSlot = firstChannelSlot;
-        numbers = channels.numbers();
+        packetNumbering = channels.numbers();
     }
 
     /// Returns true if a state is in bit form.
     public boolean isBits(int[] state) {
-        return firstChannelSlot < state.length && state[firstChannelSlot] == MARKER;
+        return firstChannelSlot < state.length && state[firstChannelSlot] == BITSET_FORM_MARKER;
     }
 
     /// Returns the number of slots that the bit form uses so far.
     public int slots() {
-        return firstChannelSlot + 1 + 2 * numbers.words();
+        return firstChannelSlot + 1 + 2 * packetNumbering.bitsetWordCount();
     }
 
     /// Returns the length of a vector with room for all bits.
     public int width() {
-        return firstChannelSlot + 1 + 2 * numbers.maxWords();
+        return firstChannelSlot + 1 + 2 * packetNumbering.maxBitsetWords();
     }
 
-    private long word(int[] state, int index) {
-        int offset = firstChannelSlot + 1 + 2 * index;
-        return state[offset] | (long) state[offset + 1] << SLOT_BITS;
+    private long bitsetWordAt(int[] state, int wordIndex) {
+        int slotOffset = firstChannelSlot + 1 + 2 * wordIndex;
+        return state[slotOffset] | (long) state[slotOffset + 1] << BITS_PER_SLOT;
     }
 
-    private void addBits(int[] state, int index, long bits) {
-        int offset = firstChannelSlot + 1 + 2 * index;
-        state[offset] |= (int) bits & Integer.MAX_VALUE;
-        state[offset + 1] |= (int) (bits >>> SLOT_BITS);
+    private void addBits(int[] state, int wordIndex, long packetMask) {
+        int slotOffset = firstChannelSlot + 1 + 2 * wordIndex;
+        state[slotOffset] |= (int) packetMask & Integer.MAX_VALUE;
+        state[slotOffset + 1] |= (int) (packetMask >>> BITS_PER_SLOT);
     }
 
     /// Replaces the contents of a set by the packets in flight in a state of either form.
-    public void load(int[] state, PacketSet into) {
+    public void load(int[] state, PacketSet targetSet) {
         if (isBits(state)) {
-            var words = into.overwrite(numbers.words());
-            for (int i = 0; i < words.length; i++) {
-                words[i] = word(state, i);
+            var bitsetWords = targetSet.resetForOverwrite(packetNumbering.bitsetWordCount());
+            for (int i = 0; i < bitsetWords.length; i++) {
+                bitsetWords[i] = bitsetWordAt(state, i);
             }
-        } else if (!update(state, into)) {
+        } else if (!tryUpdateIncrementally(state, targetSet)) {
             var allChannels = channels.all();
-            into.overwrite(numbers.words());
-            into.clear();
+            targetSet.resetForOverwrite(packetNumbering.bitsetWordCount());
+            targetSet.clear();
             for (var channel : allChannels) {
-                channel.masks().addAll(state[channel.slot()], into);
+                channel.contentMasks().addPacketsOfContent(state[channel.slot()], targetSet);
             }
-            if (into.listed() == 0) {
-                into.setContents(
+            if (targetSet.listed() == 0) {
+                targetSet.setContentIds(
                         Arrays.copyOfRange(
                                 state, firstChannelSlot, firstChannelSlot + allChannels.length));
             }
@@ -78,21 +78,23 @@ public final class PacketBits {
 
     /// Updates a packet set incrementally, by reloading only the channels that differ from the
     /// previously loaded state. Returns false if a full reload is needed.
-    private boolean update(int[] state, PacketSet into) {
+    private boolean tryUpdateIncrementally(int[] state, PacketSet targetSet) {
         var allChannels = channels.all();
-        var loadedContents = into.contents();
-        if (loadedContents == null
-                || loadedContents.length != allChannels.length
-                || into.words() != numbers.words()) {
+        var loadedContentIds = targetSet.contentIdByChannel();
+        if (loadedContentIds == null
+                || loadedContentIds.length != allChannels.length
+                || targetSet.words() != packetNumbering.bitsetWordCount()) {
             return false;
         }
-        for (int i = 0; i < loadedContents.length; i++) {
-            int content = state[firstChannelSlot + i];
-            if (content != loadedContents[i]) {
-                if (!allChannels[i].masks().replace(loadedContents[i], content, into)) {
+        for (int i = 0; i < loadedContentIds.length; i++) {
+            int contentId = state[firstChannelSlot + i];
+            if (contentId != loadedContentIds[i]) {
+                if (!allChannels[i]
+                        .contentMasks()
+                        .tryReplaceContent(loadedContentIds[i], contentId, targetSet)) {
                     return false;
                 }
-                loadedContents[i] = content;
+                loadedContentIds[i] = contentId;
             }
         }
         return true;
@@ -100,93 +102,102 @@ public final class PacketBits {
 
     /// Replaces the contents of a set by the packets that only `stateAfter` has. Both states
     /// must be in bit form.
-    public void loadDifference(int[] stateAfter, int[] stateBefore, PacketSet into) {
-        var words = into.overwrite(numbers.words());
-        for (int i = 0; i < words.length; i++) {
-            words[i] = word(stateAfter, i) & ~word(stateBefore, i);
+    public void loadDifference(int[] stateAfter, int[] stateBefore, PacketSet targetSet) {
+        var bitsetWords = targetSet.resetForOverwrite(packetNumbering.bitsetWordCount());
+        for (int i = 0; i < bitsetWords.length; i++) {
+            bitsetWords[i] = bitsetWordAt(stateAfter, i) & ~bitsetWordAt(stateBefore, i);
         }
     }
 
     /// Converts a state to bit form in place.
     ///
-    /// @param inFlight its packets, all of which must have bits
-    public void toBits(int[] state, PacketSet inFlight) {
+    /// @param packetsInFlight its packets, all of which must have bits
+    public void toBits(int[] state, PacketSet packetsInFlight) {
         Arrays.fill(state, firstChannelSlot, state.length, 0);
-        state[firstChannelSlot] = MARKER;
-        for (int i = 0; i < inFlight.words(); i++) {
-            addBits(state, i, inFlight.word(i));
+        state[firstChannelSlot] = BITSET_FORM_MARKER;
+        for (int i = 0; i < packetsInFlight.words(); i++) {
+            addBits(state, i, packetsInFlight.word(i));
         }
     }
 
     /// Converts a state from bit form in place. Takes the lock on the tables.
     public void toIds(int[] state) {
-        synchronized (channels.lock()) {
-            var bits = state.clone();
+        synchronized (channels.tablesLock()) {
+            var bitsetState = state.clone();
             Arrays.fill(state, firstChannelSlot, state.length, 0);
             for (var channel : channels.all()) {
-                var messages = ImmutableIntArray.builder();
-                for (int message = 0; message < channel.sent(); message++) {
-                    int number = channel.number(message);
-                    if (number < PacketNumbers.BITS && has(bits, number)) {
-                        messages.add(message);
+                var messageIds = ImmutableIntArray.builder();
+                for (int messageId = 0; messageId < channel.sent(); messageId++) {
+                    int packetNumber = channel.packetNumberOf(messageId);
+                    if (packetNumber < PacketNumbers.BITS
+                            && containsPacket(bitsetState, packetNumber)) {
+                        messageIds.add(messageId);
                     }
                 }
-                state[channel.slot()] = channel.content(messages.build());
+                state[channel.slot()] = channel.internContent(messageIds.build());
             }
         }
     }
 
-    private boolean has(int[] state, int number) {
-        return (word(state, number >>> 6) >>> number & 1) != 0;
+    private boolean containsPacket(int[] state, int packetNumber) {
+        return (bitsetWordAt(state, packetNumber >>> 6) >>> packetNumber & 1) != 0;
     }
 
     /// Returns the fingerprint delta of sending a bundle in a state in bit form.
-    public long changeBySending(int[] state, Channel channel, int bundle) {
-        long addedTermSum = 0;
-        boolean changes = false;
-        for (int number : channel.numbersOfBundle(bundle)) {
-            if (!has(state, number)) {
-                addedTermSum += numbers.terms(number >>> 6)[number & 63];
-                changes = true;
+    public long changeBySending(int[] state, Channel channel, int messageListId) {
+        long addedPacketHashSum = 0;
+        boolean addsNewPacket = false;
+        for (int packetNumber : channel.packetNumbersOf(messageListId)) {
+            if (!containsPacket(state, packetNumber)) {
+                addedPacketHashSum +=
+                        packetNumbering.packetHashesOfWord(packetNumber >>> 6)[packetNumber & 63];
+                addsNewPacket = true;
             }
         }
-        return changes ? change(state, channel, addedTermSum) : 0;
+        return addsNewPacket ? fingerprintDelta(state, channel, addedPacketHashSum) : 0;
     }
 
     /// Returns the fingerprint delta of sending the packet with this number in a state in bit form.
-    public long changeBySending(int[] state, int number) {
-        return has(state, number)
+    public long changeBySending(int[] state, int packetNumber) {
+        return containsPacket(state, packetNumber)
                 ? 0
-                : change(state, numbers.channel(number), numbers.terms(number >>> 6)[number & 63]);
+                : fingerprintDelta(
+                        state,
+                        packetNumbering.channelOfPacket(packetNumber),
+                        packetNumbering.packetHashesOfWord(packetNumber >>> 6)[packetNumber & 63]);
     }
 
     /// Returns the amount by which a state's fingerprint changes when new packets are added to
     /// a channel.
     ///
-    /// @param addedTermSum the sum of the new packets' hashes, as given by [Channel#term]
-    private long change(int[] state, Channel channel, long addedTermSum) {
-        long sum = 0;
-        long anyPresent = 0;
-        var masks = channel.everSentBits();
-        for (int i = 0; i < masks.length; i += 2) {
-            var terms = numbers.terms((int) masks[i]);
-            long inFlightBits = word(state, (int) masks[i]) & masks[i + 1];
-            anyPresent |= inFlightBits;
-            for (long bits = inFlightBits; bits != 0; bits &= bits - 1) {
-                sum += terms[Long.numberOfTrailingZeros(bits)];
+    /// @param addedPacketHashSum the sum of the new packets' hashes, as given by
+    ///     [Channel#hashContributionOf]
+    private long fingerprintDelta(int[] state, Channel channel, long addedPacketHashSum) {
+        long inFlightHashSum = 0;
+        long combinedInFlightBits = 0;
+        var sentPacketMasks = channel.sentPacketMasks();
+        for (int i = 0; i < sentPacketMasks.length; i += 2) {
+            var packetHashes = packetNumbering.packetHashesOfWord((int) sentPacketMasks[i]);
+            long inFlightBits =
+                    bitsetWordAt(state, (int) sentPacketMasks[i]) & sentPacketMasks[i + 1];
+            combinedInFlightBits |= inFlightBits;
+            for (long remainingBits = inFlightBits;
+                    remainingBits != 0;
+                    remainingBits &= remainingBits - 1) {
+                inFlightHashSum += packetHashes[Long.numberOfTrailingZeros(remainingBits)];
             }
         }
-        return channel.wordOfTerms(sum + addedTermSum)
-                - (anyPresent == 0 ? 0 : channel.wordOfTerms(sum));
+        return channel.hashFromContributions(inFlightHashSum + addedPacketHashSum)
+                - (combinedInFlightBits == 0 ? 0 : channel.hashFromContributions(inFlightHashSum));
     }
 
     /// Sends a bundle in a state in bit form. Returns true if any of its packets is new.
-    public boolean send(int[] state, Channel channel, int bundle) {
-        boolean changes = false;
-        for (int number : channel.numbersOfBundle(bundle)) {
-            changes |= !has(state, number);
-            addBits(state, number >>> 6, 1L << number);
+    public boolean send(int[] state, Channel channel, int messageListId) {
+        boolean addsNewPacket = false;
+        for (int packetNumber : channel.packetNumbersOf(messageListId)) {
+            addsNewPacket |= !containsPacket(state, packetNumber);
+            addBits(state, packetNumber >>> 6, 1L << packetNumber);
         }
-        return changes;
+        return addsNewPacket;
     }
 }

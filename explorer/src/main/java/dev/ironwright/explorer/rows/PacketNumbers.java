@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.rows;
 
-import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.protocols.Packet;
 
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -12,22 +12,22 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /// further packets get numbers from [#BITS] on, and sets list them individually.
 public final class PacketNumbers {
 
-    private static final int MAX_WORDS = 64;
+    private static final int MAX_BITSET_WORDS = 64;
 
     /// The smallest number of a packet that has no bit.
-    public static final int BITS = Long.SIZE * MAX_WORDS;
+    public static final int BITS = Long.SIZE * MAX_BITSET_WORDS;
 
     private final int bitsPerWord;
     private final int wordsPerHost;
-    private final GrowingArray<Entry> entries = new GrowingArray<>();
-    private final AtomicReferenceArray<GrowingArray<Entry>> entriesByWord =
-            new AtomicReferenceArray<>(MAX_WORDS);
-    private final GrowingArray<Entry> listedEntries = new GrowingArray<>();
-    private final int[] lastWord;
-    private final int[] hostWords;
-    private final long[][] terms = new long[MAX_WORDS][];
-    private final Channel[][] channels = new Channel[MAX_WORDS][];
-    private volatile int wordCount;
+    private final AppendOnlyArray<Entry> packetsInDiscoveryOrder = new AppendOnlyArray<>();
+    private final AtomicReferenceArray<AppendOnlyArray<Entry>> packetsByBitsetWord =
+            new AtomicReferenceArray<>(MAX_BITSET_WORDS);
+    private final AppendOnlyArray<Entry> overflowPackets = new AppendOnlyArray<>();
+    private final int[] lastWordIndexByHost;
+    private final int[] wordCountByHost;
+    private final long[][] packetHashesByWord = new long[MAX_BITSET_WORDS][];
+    private final Channel[][] channelsByWord = new Channel[MAX_BITSET_WORDS][];
+    private volatile int bitsetWordCount;
 
     /// A numbered packet.
     ///
@@ -37,81 +37,92 @@ public final class PacketNumbers {
     public record Entry(
             int number, Packet<?> packet, int channel, int message, boolean receivable) {}
 
-    /// @param fewBits whether to run out of bits early, for tests
-    PacketNumbers(int hosts, boolean fewBits) {
-        bitsPerWord = fewBits ? 3 : 2 * PacketBits.SLOT_BITS;
-        wordsPerHost = fewBits ? 2 : 8;
-        lastWord = new int[hosts];
-        hostWords = new int[hosts];
+    /// @param limitsPacketBitsForTests whether to run out of bits early, for tests
+    PacketNumbers(int hostCount, boolean limitsPacketBitsForTests) {
+        bitsPerWord = limitsPacketBitsForTests ? 3 : 2 * PacketBits.BITS_PER_SLOT;
+        wordsPerHost = limitsPacketBitsForTests ? 2 : 8;
+        lastWordIndexByHost = new int[hostCount];
+        wordCountByHost = new int[hostCount];
     }
 
     /// Numbers a new packet. The caller must hold the lock on the tables.
-    Entry add(Channel channel, int message, Packet<?> packet, boolean receivable) {
-        assert channel.holdsLock();
-        int host = channel.to();
+    Entry registerPacket(Channel channel, int messageId, Packet<?> packet, boolean isReceivable) {
+        assert channel.holdsTablesLock();
+        int receiverIndex = channel.to();
         boolean needsNewWord =
-                hostWords[host] == 0 || entriesByWord.get(lastWord[host]).size() == bitsPerWord;
-        if (needsNewWord && hostWords[host] < wordsPerHost && wordCount < MAX_WORDS) {
-            hostWords[host]++;
-            lastWord[host] = wordCount;
-            int wordIndex = wordCount;
-            entriesByWord.set(wordIndex, new GrowingArray<>());
-            terms[wordIndex] = new long[Long.SIZE];
-            channels[wordIndex] = new Channel[Long.SIZE];
-            wordCount = wordIndex + 1;
+                wordCountByHost[receiverIndex] == 0
+                        || packetsByBitsetWord.get(lastWordIndexByHost[receiverIndex]).size()
+                                == bitsPerWord;
+        if (needsNewWord
+                && wordCountByHost[receiverIndex] < wordsPerHost
+                && bitsetWordCount < MAX_BITSET_WORDS) {
+            wordCountByHost[receiverIndex]++;
+            lastWordIndexByHost[receiverIndex] = bitsetWordCount;
+            int wordIndex = bitsetWordCount;
+            packetsByBitsetWord.set(wordIndex, new AppendOnlyArray<>());
+            packetHashesByWord[wordIndex] = new long[Long.SIZE];
+            channelsByWord[wordIndex] = new Channel[Long.SIZE];
+            bitsetWordCount = wordIndex + 1;
             needsNewWord = false;
         }
-        var into = needsNewWord ? listedEntries : entriesByWord.get(lastWord[host]);
-        int number = (needsNewWord ? BITS : Long.SIZE * lastWord[host]) + into.size();
-        var entry = new Entry(number, packet, channel.slot(), message, receivable);
+        var targetEntries =
+                needsNewWord
+                        ? overflowPackets
+                        : packetsByBitsetWord.get(lastWordIndexByHost[receiverIndex]);
+        int packetNumber =
+                (needsNewWord ? BITS : Long.SIZE * lastWordIndexByHost[receiverIndex])
+                        + targetEntries.size();
+        var numberedPacket =
+                new Entry(packetNumber, packet, channel.slot(), messageId, isReceivable);
         if (!needsNewWord) {
-            terms[number >>> 6][number & 63] = channel.term(message);
-            channels[number >>> 6][number & 63] = channel;
+            packetHashesByWord[packetNumber >>> 6][packetNumber & 63] =
+                    channel.hashContributionOf(messageId);
+            channelsByWord[packetNumber >>> 6][packetNumber & 63] = channel;
         }
-        into.add(entry);
-        entries.add(entry);
-        return entry;
+        targetEntries.add(numberedPacket);
+        packetsInDiscoveryOrder.add(numberedPacket);
+        return numberedPacket;
     }
 
     /// Returns the packet with this number.
-    public Packet<?> packet(int number) {
-        return (number < BITS
-                        ? entriesByWord.get(number >>> 6).get(number & 63)
-                        : listedEntries.get(number - BITS))
+    public Packet<?> packet(int packetNumber) {
+        return (packetNumber < BITS
+                        ? packetsByBitsetWord.get(packetNumber >>> 6).get(packetNumber & 63)
+                        : overflowPackets.get(packetNumber - BITS))
                 .packet;
     }
 
     /// Returns the number of packets so far.
     public int size() {
-        return entries.size();
+        return packetsInDiscoveryOrder.size();
     }
 
     /// Returns the number of words in use.
-    int words() {
-        return wordCount;
+    int bitsetWordCount() {
+        return bitsetWordCount;
     }
 
-    int maxWords() {
-        return Math.min(MAX_WORDS, wordsPerHost * lastWord.length);
+    int maxBitsetWords() {
+        return Math.min(MAX_BITSET_WORDS, wordsPerHost * lastWordIndexByHost.length);
     }
 
     /// Returns the channel of a packet that has a bit.
-    Channel channel(int number) {
-        return channels[number >>> 6][number & 63];
+    Channel channelOfPacket(int packetNumber) {
+        return channelsByWord[packetNumber >>> 6][packetNumber & 63];
     }
 
-    /// Returns the [Channel#term] of each packet of a word.
-    long[] terms(int wordIndex) {
-        return terms[wordIndex];
+    /// Returns the [Channel#hashContributionOf] of each packet of a word.
+    long[] packetHashesOfWord(int wordIndex) {
+        return packetHashesByWord[wordIndex];
     }
 
     /// Returns the packet that was discovered at this position.
-    public Entry discovered(int position) {
-        return entries.get(position);
+    public Entry discovered(int discoveryIndex) {
+        return packetsInDiscoveryOrder.get(discoveryIndex);
     }
 
     /// Returns true if every packet so far has a bit.
     public boolean allHaveBits() {
-        return listedEntries.size() == 0;
+        return overflowPackets.size() == 0;
     }
 }

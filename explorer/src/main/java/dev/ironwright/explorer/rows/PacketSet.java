@@ -8,85 +8,85 @@ import java.util.Arrays;
 /// are listed individually.
 public final class PacketSet {
 
-    private static final long[] NO_WORDS = {};
-    private static final int[] NO_NUMBERS = {};
+    private static final long[] EMPTY_BITSET = {};
+    private static final int[] NO_PACKET_NUMBERS = {};
 
-    private long[] words = NO_WORDS;
-    private int[] listedNumbers = NO_NUMBERS;
-    private int listedCount;
+    private long[] bitsetWords = EMPTY_BITSET;
+    private int[] overflowPacketNumbers = NO_PACKET_NUMBERS;
+    private int overflowCount;
 
     /// The content id of each channel whose packets the set holds, or null if that is unknown.
-    private int @Nullable [] contents;
+    private int @Nullable [] contentIdByChannel;
 
     /// Returns the number of words in the bit set.
     public int words() {
-        return words.length;
+        return bitsetWords.length;
     }
 
     /// Returns the bits of the packets from `64 * index` on.
-    public long word(int index) {
-        return index < words.length ? words[index] : 0;
+    public long word(int wordIndex) {
+        return wordIndex < bitsetWords.length ? bitsetWords[wordIndex] : 0;
     }
 
     /// Returns the number of packets that have no bit.
     public int listed() {
-        return listedCount;
+        return overflowCount;
     }
 
-    /// Returns the number of the `i`-th packet that has no bit.
-    public int listed(int i) {
-        return listedNumbers[i];
+    /// Returns the number of the `overflowIndex`-th packet that has no bit.
+    public int listed(int overflowIndex) {
+        return overflowPacketNumbers[overflowIndex];
     }
 
     /// Returns the words for the caller to overwrite, and removes all listed packets.
-    long[] overwrite(int length) {
-        if (length != words.length) {
-            words = new long[length];
+    long[] resetForOverwrite(int wordCount) {
+        if (wordCount != bitsetWords.length) {
+            bitsetWords = new long[wordCount];
         }
-        listedCount = 0;
-        contents = null;
-        return words;
+        overflowCount = 0;
+        contentIdByChannel = null;
+        return bitsetWords;
     }
 
-    /// Returns the ids that [#setContents] stored, for the caller to update along with the bits, or
-    /// null if the set has been changed otherwise.
-    int @Nullable [] contents() {
-        return contents;
+    /// Returns the ids that [#setContentIds] stored, for the caller to update along with the
+    /// bits, or null if the set has been changed otherwise.
+    int @Nullable [] contentIdByChannel() {
+        return contentIdByChannel;
     }
 
-    void setContents(int[] ids) {
-        contents = ids;
+    void setContentIds(int[] contentIds) {
+        contentIdByChannel = contentIds;
     }
 
-    void flipBits(int wordIndex, long bits) {
-        words[wordIndex] ^= bits;
+    void flipBits(int wordIndex, long packetMask) {
+        bitsetWords[wordIndex] ^= packetMask;
     }
 
-    /// Adds the packets that are in a channel's content `newContent` but not in `oldContent`.
-    public void addDifference(Channel channel, int newContent, int oldContent) {
-        contents = null;
-        channel.masks().addDifference(newContent, oldContent, this);
+    /// Adds the packets that are in a channel's content `newContentId` but not in `oldContentId`.
+    public void addDifference(Channel channel, int newContentId, int oldContentId) {
+        contentIdByChannel = null;
+        channel.contentMasks().addDifference(newContentId, oldContentId, this);
     }
 
     public void clear() {
-        for (int i = 0; i < words.length; i++) {
-            words[i] = 0;
+        for (int i = 0; i < bitsetWords.length; i++) {
+            bitsetWords[i] = 0;
         }
-        listedCount = 0;
-        contents = null;
+        overflowCount = 0;
+        contentIdByChannel = null;
     }
 
-    void addBits(int wordIndex, long bits) {
-        if (wordIndex >= words.length) {
-            words = Arrays.copyOf(words, wordIndex + 1);
+    void addBits(int wordIndex, long packetMask) {
+        if (wordIndex >= bitsetWords.length) {
+            bitsetWords = Arrays.copyOf(bitsetWords, wordIndex + 1);
         }
-        words[wordIndex] |= bits;
+        bitsetWords[wordIndex] |= packetMask;
     }
 
-    void addListed(int number) {
-        if (listedCount == listedNumbers.length) {
-            listedNumbers = Arrays.copyOf(listedNumbers, 2 * listedCount + 2);
+    void addOverflowPacket(int packetNumber) {
+        if (overflowCount == overflowPacketNumbers.length) {
+            overflowPacketNumbers = Arrays.copyOf(overflowPacketNumbers, 2 * overflowCount + 2);
         }
-        listedNumbers[listedCount++] = number;
+        overflowPacketNumbers[overflowCount++] = packetNumber;
     }
 }

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 /// as a host state and a channel content.
 ///
 /// Rows are packed for the inner loop of the search. Each transition is a sequence of ints in
-/// `code`, at the offsets defined below, and a precomputed fingerprint delta for the slots that
-/// the row reads.
+/// `encodedTransitions`, at the offsets defined below, and a precomputed fingerprint delta for
+/// the slots that the row reads.
 public final class Row {
 
     /// The next id of the host's slot, or -1.
@@ -35,7 +35,7 @@ public final class Row {
     public static final int ENVIRONMENT = 3;
 
     /// The number of the only packet that is sent, or -1.
-    private static final int PACKET = 4;
+    private static final int PACKET_NUMBER_OFFSET = 4;
 
     /// How many bundles are sent; their channels' slots and their ids follow in pairs.
     public static final int SENDS = 5;
@@ -64,7 +64,7 @@ public final class Row {
     public final Event[] events;
 
     /// The transitions that may lead to another state: those that change something or send.
-    final int[] moving;
+    final int[] stateChangingTransitions;
 
     /// The cells of the disabled actions.
     public final LocalCell[] skipped;
@@ -75,63 +75,73 @@ public final class Row {
     /// The steps that are blocked because a channel is full.
     public final List<Event> blocked;
 
-    private volatile @Nullable Map<BitSet, Row> views;
-    private final boolean observed;
+    private volatile @Nullable Map<BitSet, Row> viewsByBlockedSet;
+    private final boolean isObservedByGhost;
     private @Nullable Bundle singleRowBundle;
-    private boolean reused;
+    private boolean wasReused;
 
-    private Row(int id, Builder from) {
-        assert from.consumed < 0 || from.channel >= 0 : "a delivery needs a channel";
-        this.id = id;
-        host = from.host;
-        channel = from.channel;
-        consumed = from.consumed;
-        other = from.other;
-        inbox = from.inbox;
-        again = from.again;
-        reused = again;
-        size = from.count;
-        code = Arrays.copyOf(from.code, from.codeSize);
-        start = Arrays.copyOf(from.start, size);
-        delta = Arrays.copyOf(from.delta, size);
-        events = Arrays.copyOf(from.events, size);
-        skipped = from.skipped.toArray(new LocalCell[0]);
-        cells = List.copyOf(from.cells);
+    private Row(int rowId, Builder builder) {
+        assert builder.consumedMessageId < 0 || builder.channelSlot >= 0
+                : "a delivery needs a channel";
+        this.id = rowId;
+        host = builder.hostSlot;
+        channel = builder.channelSlot;
+        consumed = builder.consumedMessageId;
+        other = builder.partnerOrSharedSlot;
+        inbox = builder.readsInbox;
+        again = builder.isRebuilt;
+        wasReused = again;
+        size = builder.transitionCount;
+        code = Arrays.copyOf(builder.encodedTransitions, builder.encodedLength);
+        start = Arrays.copyOf(builder.transitionOffsets, size);
+        delta = Arrays.copyOf(builder.fingerprintDeltas, size);
+        events = Arrays.copyOf(builder.events, size);
+        skipped = builder.disabledActionResults.toArray(new LocalCell[0]);
+        cells = List.copyOf(builder.actionResults);
         blocked = List.of();
-        observed = from.observed;
-        moving = findChangingTransitions();
+        isObservedByGhost = builder.isObservedByGhost;
+        stateChangingTransitions = findChangingTransitions();
     }
 
-    private Row(Row original, BitSet removedTransitions) {
-        id = original.id;
-        host = original.host;
-        channel = original.channel;
-        consumed = original.consumed;
-        other = original.other;
-        inbox = original.inbox;
-        again = original.again;
+    private Row(Row originalRow, BitSet removedTransitions) {
+        id = originalRow.id;
+        host = originalRow.host;
+        channel = originalRow.channel;
+        consumed = originalRow.consumed;
+        other = originalRow.other;
+        inbox = originalRow.inbox;
+        again = originalRow.again;
         int[] keptTransitions =
-                IntStream.range(0, original.size).filter(t -> !removedTransitions.get(t)).toArray();
+                IntStream.range(0, originalRow.size)
+                        .filter(transitionIndex -> !removedTransitions.get(transitionIndex))
+                        .toArray();
         size = keptTransitions.length;
-        code = original.code;
-        start = IntStream.of(keptTransitions).map(t -> original.start[t]).toArray();
-        delta = IntStream.of(keptTransitions).mapToLong(t -> original.delta[t]).toArray();
-        events = IntStream.of(keptTransitions).mapToObj(original::event).toArray(Event[]::new);
-        skipped = original.skipped;
-        cells = original.cells;
-        blocked = removedTransitions.stream().mapToObj(original::event).toList();
-        observed = original.observed;
-        moving = findChangingTransitions();
+        code = originalRow.code;
+        start =
+                IntStream.of(keptTransitions)
+                        .map(transitionIndex -> originalRow.start[transitionIndex])
+                        .toArray();
+        delta =
+                IntStream.of(keptTransitions)
+                        .mapToLong(transitionIndex -> originalRow.delta[transitionIndex])
+                        .toArray();
+        events = IntStream.of(keptTransitions).mapToObj(originalRow::event).toArray(Event[]::new);
+        skipped = originalRow.skipped;
+        cells = originalRow.cells;
+        blocked = removedTransitions.stream().mapToObj(originalRow::event).toList();
+        isObservedByGhost = originalRow.isObservedByGhost;
+        stateChangingTransitions = findChangingTransitions();
     }
 
     /// Returns a view with the same id in which the given transitions are blocked.
-    public Row blocking(BitSet transitions) {
-        var cached = views;
-        if (cached == null) {
-            cached = new ConcurrentHashMap<>();
-            views = cached;
+    public Row blocking(BitSet blockedTransitions) {
+        var cachedViews = viewsByBlockedSet;
+        if (cachedViews == null) {
+            cachedViews = new ConcurrentHashMap<>();
+            viewsByBlockedSet = cachedViews;
         }
-        return cached.computeIfAbsent(transitions, removed -> new Row(this, removed));
+        return cachedViews.computeIfAbsent(
+                blockedTransitions, blockedSet -> new Row(this, blockedSet));
     }
 
     /// Returns true if some transition is not a fault.
@@ -147,9 +157,9 @@ public final class Row {
     private int[] findChangingTransitions() {
         var transitionIndexes = new int[size];
         int changingCount = 0;
-        for (int transition = 0; transition < size; transition++) {
-            if (writes(transition) || changesMore(transition)) {
-                transitionIndexes[changingCount++] = transition;
+        for (int transitionIndex = 0; transitionIndex < size; transitionIndex++) {
+            if (writesStateVector(transitionIndex) || hasStateDependentDelta(transitionIndex)) {
+                transitionIndexes[changingCount++] = transitionIndex;
             }
         }
         return changingCount == size
@@ -160,40 +170,40 @@ public final class Row {
     /// Returns true if a transition writes a host state, a channel, the shared variables or
     /// the environment. Testing for a changed fingerprint would not be enough, because hashes
     /// may collide.
-    private boolean writes(int transition) {
-        int offset = start[transition];
-        return code[offset + HOST] >= 0
-                || code[offset + CHANNEL] >= 0
-                || code[offset + SHARED] >= 0
-                || code[offset + ENVIRONMENT] >= 0;
+    private boolean writesStateVector(int transitionIndex) {
+        int encodingOffset = start[transitionIndex];
+        return code[encodingOffset + HOST] >= 0
+                || code[encodingOffset + CHANNEL] >= 0
+                || code[encodingOffset + SHARED] >= 0
+                || code[encodingOffset + ENVIRONMENT] >= 0;
     }
 
     /// Returns true if a transition may change more than its precomputed delta covers: a
     /// channel that it sends on or consumes from, or the ghost variables.
-    boolean changesMore(int transition) {
-        return code[start[transition] + SENDS] > 0 || observed || consumed >= 0;
+    boolean hasStateDependentDelta(int transitionIndex) {
+        return code[start[transitionIndex] + SENDS] > 0 || isObservedByGhost || consumed >= 0;
     }
 
     /// See [Moves#onlyPacket].
-    int onlyPacket(int transition) {
-        return observed ? -1 : code[start[transition] + PACKET];
+    int solePacketNumber(int transitionIndex) {
+        return isObservedByGhost ? -1 : code[start[transitionIndex] + PACKET_NUMBER_OFFSET];
     }
 
     /// Returns a bundle that contains only this row.
     public Bundle alone() {
-        var cached = singleRowBundle;
-        if (cached == null) {
-            cached = new Bundle(List.of(this));
-            singleRowBundle = cached;
+        var cachedBundle = singleRowBundle;
+        if (cachedBundle == null) {
+            cachedBundle = new Bundle(List.of(this));
+            singleRowBundle = cachedBundle;
         }
-        return cached;
+        return cachedBundle;
     }
 
     /// Returns a hash of the transitions' effects.
     public long word() {
         long rowHash = size;
-        for (long change : delta) {
-            rowHash = StableHash.sequence(rowHash, change);
+        for (long fingerprintDelta : delta) {
+            rowHash = StableHash.sequence(rowHash, fingerprintDelta);
         }
         return rowHash;
     }
@@ -215,155 +225,163 @@ public final class Row {
 
     /// Returns the number of transitions that may change the state.
     public int moving() {
-        return moving.length;
+        return stateChangingTransitions.length;
     }
 
     /// Returns the index of the `i`-th transition that may change the state.
     public int moving(int i) {
-        return moving[i];
+        return stateChangingTransitions[i];
     }
 
     /// Returns the event of a transition.
-    public Event event(int transition) {
-        return events[transition];
+    public Event event(int transitionIndex) {
+        return events[transitionIndex];
     }
 
     /// Marks this row as reused, which protects it from eviction.
     public void meet() {
-        if (!reused) {
-            reused = true;
+        if (!wasReused) {
+            wasReused = true;
         }
     }
 
     public boolean wasMet() {
-        return reused;
+        return wasReused;
     }
 
     /// Returns the coverage that each use of this row contributes.
     public RowUse use() {
-        var enabled = ImmutableIntArray.builder(size);
+        var enabledActionIndexes = ImmutableIntArray.builder(size);
         for (var event : events) {
             if (event.action() >= 0) {
-                enabled.add(event.action());
+                enabledActionIndexes.add(event.action());
             }
         }
-        var reasons = ImmutableIntArray.builder(2 * skipped.length);
-        for (var stepResult : skipped) {
-            reasons.add(stepResult.key().action()).add(stepResult.reason());
+        var skippedActionsAndReasons = ImmutableIntArray.builder(2 * skipped.length);
+        for (var actionResult : skipped) {
+            skippedActionsAndReasons.add(actionResult.key().action()).add(actionResult.reason());
         }
-        return new RowUse(enabled.build(), reasons.build());
+        return new RowUse(enabledActionIndexes.build(), skippedActionsAndReasons.build());
     }
 
     /// The value ids that a transition writes to the state vector; -1 leaves a slot unchanged.
     ///
-    /// @param sends pairs of a channel slot and the id of the messages sent on it
-    /// @param packet the number of the only packet that is sent, or -1
-    public record Target(
-            int host,
-            int channel,
-            int shared,
-            int environment,
-            ImmutableIntArray sends,
-            int packet) {
+    /// @param channelSendPairs pairs of a channel slot and the id of the messages sent on it
+    /// @param solePacketNumber the number of the only packet that is sent, or -1
+    public record TransitionWrites(
+            int nextHostStateId,
+            int nextChannelContentId,
+            int nextSharedValueId,
+            int nextEnvironmentId,
+            ImmutableIntArray channelSendPairs,
+            int solePacketNumber) {
 
         /// Returns the target of an environment step.
-        public static Target of(int host, int channel, int environment) {
-            return new Target(host, channel, -1, environment, ImmutableIntArray.of(), -1);
+        public static TransitionWrites ofEnvironmentStep(
+                int nextHostStateId, int nextChannelContentId, int nextEnvironmentId) {
+            return new TransitionWrites(
+                    nextHostStateId,
+                    nextChannelContentId,
+                    -1,
+                    nextEnvironmentId,
+                    ImmutableIntArray.of(),
+                    -1);
         }
     }
 
     /// Accumulates transitions and packs them into a [Row].
     public static final class Builder {
-        private final int host;
-        private final int channel;
-        private final int other;
-        private int consumed = -1;
-        private boolean inbox;
-        private boolean observed;
-        private boolean again;
-        private int[] code = new int[16];
-        private int codeSize;
-        private int[] start = new int[4];
-        private long[] delta = new long[4];
+        private final int hostSlot;
+        private final int channelSlot;
+        private final int partnerOrSharedSlot;
+        private int consumedMessageId = -1;
+        private boolean readsInbox;
+        private boolean isObservedByGhost;
+        private boolean isRebuilt;
+        private int[] encodedTransitions = new int[16];
+        private int encodedLength;
+        private int[] transitionOffsets = new int[4];
+        private long[] fingerprintDeltas = new long[4];
         private Event[] events = new Event[4];
-        private int count;
-        private final List<LocalCell> skipped = new ArrayList<>();
-        private final List<LocalCell> cells = new ArrayList<>();
+        private int transitionCount;
+        private final List<LocalCell> disabledActionResults = new ArrayList<>();
+        private final List<LocalCell> actionResults = new ArrayList<>();
 
-        /// @param host the slot of the acting host, or -1
-        /// @param channel the slot of the channel read, or -1
-        /// @param otherSlot the slot of the partner host or the shared variables
-        public Builder(int host, int channel, int otherSlot) {
-            this.host = host;
-            this.channel = channel;
-            this.other = otherSlot;
+        /// @param hostSlot the slot of the acting host, or -1
+        /// @param channelSlot the slot of the channel read, or -1
+        /// @param partnerOrSharedSlot the slot of the partner host or the shared variables
+        public Builder(int hostSlot, int channelSlot, int partnerOrSharedSlot) {
+            this.hostSlot = hostSlot;
+            this.channelSlot = channelSlot;
+            this.partnerOrSharedSlot = partnerOrSharedSlot;
         }
 
         /// Declares that any transition may change the ghost variables.
-        public Builder observed() {
-            observed = true;
+        public Builder markObservedByGhost() {
+            isObservedByGhost = true;
             return this;
         }
 
         /// Marks the row as rebuilt after eviction.
-        public Builder again() {
-            again = true;
+        public Builder markRebuilt() {
+            isRebuilt = true;
             return this;
         }
 
         /// Declares that the row's action reads an inbox.
-        public Builder overInbox() {
-            inbox = true;
+        public Builder markReadsInbox() {
+            readsInbox = true;
             return this;
         }
 
         /// Declares that every transition removes this message from the channel.
-        public Builder consuming(int message) {
-            consumed = message;
+        public Builder consumingMessage(int messageId) {
+            consumedMessageId = messageId;
             return this;
         }
 
-        public void add(Target target, long change, Event event) {
-            if (count == start.length) {
-                start = Arrays.copyOf(start, 2 * count);
-                delta = Arrays.copyOf(delta, 2 * count);
-                events = Arrays.copyOf(events, 2 * count);
+        public void addTransition(
+                TransitionWrites transitionWrites, long fingerprintDelta, Event event) {
+            if (transitionCount == transitionOffsets.length) {
+                transitionOffsets = Arrays.copyOf(transitionOffsets, 2 * transitionCount);
+                fingerprintDeltas = Arrays.copyOf(fingerprintDeltas, 2 * transitionCount);
+                events = Arrays.copyOf(events, 2 * transitionCount);
             }
-            start[count] = codeSize;
-            delta[count] = change;
-            events[count] = event;
-            count++;
-            push(target.host);
-            push(target.channel);
-            push(target.shared);
-            push(target.environment);
-            push(target.packet);
-            push(target.sends.length() / 2);
-            target.sends.forEach(this::push);
+            transitionOffsets[transitionCount] = encodedLength;
+            fingerprintDeltas[transitionCount] = fingerprintDelta;
+            events[transitionCount] = event;
+            transitionCount++;
+            appendInt(transitionWrites.nextHostStateId);
+            appendInt(transitionWrites.nextChannelContentId);
+            appendInt(transitionWrites.nextSharedValueId);
+            appendInt(transitionWrites.nextEnvironmentId);
+            appendInt(transitionWrites.solePacketNumber);
+            appendInt(transitionWrites.channelSendPairs.length() / 2);
+            transitionWrites.channelSendPairs.forEach(this::appendInt);
         }
 
-        private void push(int word) {
-            if (codeSize == code.length) {
-                code = Arrays.copyOf(code, 2 * codeSize);
+        private void appendInt(int value) {
+            if (encodedLength == encodedTransitions.length) {
+                encodedTransitions = Arrays.copyOf(encodedTransitions, 2 * encodedLength);
             }
-            code[codeSize++] = word;
+            encodedTransitions[encodedLength++] = value;
         }
 
         /// Records a cell from which the row is built.
-        public void holds(LocalCell stepResult) {
-            cells.add(stepResult);
-            if (stepResult.reason() >= 0) {
-                skipped.add(stepResult);
+        public void addActionResult(LocalCell actionResult) {
+            actionResults.add(actionResult);
+            if (actionResult.reason() >= 0) {
+                disabledActionResults.add(actionResult);
             }
         }
 
         /// Returns the cells recorded so far.
-        public List<LocalCell> cells() {
-            return cells;
+        public List<LocalCell> actionResults() {
+            return actionResults;
         }
 
-        public Row build(int id) {
-            return new Row(id, this);
+        public Row build(int rowId) {
+            return new Row(rowId, this);
         }
     }
 }

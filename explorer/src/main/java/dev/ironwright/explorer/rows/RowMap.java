@@ -14,87 +14,98 @@ import java.lang.invoke.VarHandle;
 public final class RowMap {
 
     /// The maximum number of matrix entries per stored row.
-    private static final int MAX_ENTRIES_PER_ROW = 8;
+    private static final int MAX_MATRIX_SIZE_PER_ROW = 8;
 
     private static final int MIN_MATRIX_SIZE = 1 << 10;
 
-    private final PairMap ids = new PairMap();
-    private Matrix matrix = new Matrix(0, 0);
-    private int maxA;
-    private int maxB;
+    private final PairMap rowIdsByKeyPair = new PairMap();
+    private DenseRowMatrix denseMatrix = new DenseRowMatrix(0, 0);
+    private int maxFirstKey;
+    private int maxSecondKey;
 
-    private static final class Matrix {
-        final @Nullable Row[] rows;
-        final int aLimit;
-        final int bLimit;
-        final int bBits;
+    private static final class DenseRowMatrix {
+        final @Nullable Row[] transitionRows;
+        final int firstKeyLimit;
+        final int secondKeyLimit;
+        final int secondKeyBits;
 
-        Matrix(int aBits, int bBits) {
-            rows = new Row[1 << aBits + bBits];
-            aLimit = 1 << aBits;
-            bLimit = 1 << bBits;
-            this.bBits = bBits;
+        DenseRowMatrix(int firstKeyBits, int secondKeyBits) {
+            transitionRows = new Row[1 << firstKeyBits + secondKeyBits];
+            firstKeyLimit = 1 << firstKeyBits;
+            secondKeyLimit = 1 << secondKeyBits;
+            this.secondKeyBits = secondKeyBits;
         }
 
-        boolean contains(int a, int b) {
-            return a < aLimit && b < bLimit;
+        boolean isInBounds(int firstKey, int secondKey) {
+            return firstKey < firstKeyLimit && secondKey < secondKeyLimit;
         }
 
-        Matrix widened(int aBits, int bBits) {
-            var widerMatrix = new Matrix(aBits, bBits);
-            for (int i = 0; i < rows.length; i++) {
-                widerMatrix.rows[i >>> this.bBits << bBits | i & bLimit - 1] = rows[i];
+        DenseRowMatrix widenedCopy(int firstKeyBits, int secondKeyBits) {
+            var widerMatrix = new DenseRowMatrix(firstKeyBits, secondKeyBits);
+            for (int i = 0; i < transitionRows.length; i++) {
+                widerMatrix
+                                .transitionRows[
+                                i >>> this.secondKeyBits << secondKeyBits
+                                        | i & secondKeyLimit - 1] =
+                        transitionRows[i];
             }
             return widerMatrix;
         }
     }
 
     /// Returns the row if it is in the matrix, otherwise null.
-    public @Nullable Row get(int a, int b) {
-        var current = matrix;
-        var row = current.contains(a, b) ? current.rows[a << current.bBits | b] : null;
+    public @Nullable Row get(int firstKey, int secondKey) {
+        var currentMatrix = denseMatrix;
+        var transitionRow =
+                currentMatrix.isInBounds(firstKey, secondKey)
+                        ? currentMatrix
+                                .transitionRows[firstKey << currentMatrix.secondKeyBits | secondKey]
+                        : null;
         VarHandle.acquireFence();
-        return row;
+        return transitionRow;
     }
 
     /// The row's id, or [PairMap#ABSENT].
-    public int id(int a, int b) {
-        return ids.get(a, b);
+    public int id(int firstKey, int secondKey) {
+        return rowIdsByKeyPair.get(firstKey, secondKey);
     }
 
     /// Visits each key pair and its row id. The caller must hold the lock on the tables.
     public void forEach(PairMap.Visitor visitor) {
-        ids.forEach(visitor);
+        rowIdsByKeyPair.forEach(visitor);
     }
 
     /// Evicts a row but retains its id. The caller must hold the lock on the tables.
-    public void forget(int a, int b) {
-        if (matrix.contains(a, b)) {
-            matrix.rows[a << matrix.bBits | b] = null;
+    public void forget(int firstKey, int secondKey) {
+        if (denseMatrix.isInBounds(firstKey, secondKey)) {
+            denseMatrix.transitionRows[firstKey << denseMatrix.secondKeyBits | secondKey] = null;
         }
     }
 
     /// Adds a new or previously evicted row. The caller must hold the lock on the tables.
-    public void put(int a, int b, Row row) {
-        if (ids.get(a, b) == PairMap.ABSENT) {
-            ids.put(a, b, row.id);
+    public void put(int firstKey, int secondKey, Row transitionRow) {
+        if (rowIdsByKeyPair.get(firstKey, secondKey) == PairMap.ABSENT) {
+            rowIdsByKeyPair.put(firstKey, secondKey, transitionRow.id);
         }
         VarHandle.releaseFence();
-        maxA = Math.max(maxA, a);
-        maxB = Math.max(maxB, b);
-        int aBits = bitsOf(maxA);
-        int bBits = bitsOf(maxB);
-        if (!matrix.contains(a, b)
-                && 1L << aBits + bBits
-                        <= Math.max(MIN_MATRIX_SIZE, (long) MAX_ENTRIES_PER_ROW * ids.size())) {
-            matrix = matrix.widened(aBits, bBits);
+        maxFirstKey = Math.max(maxFirstKey, firstKey);
+        maxSecondKey = Math.max(maxSecondKey, secondKey);
+        int firstKeyBits = bitsNeededFor(maxFirstKey);
+        int secondKeyBits = bitsNeededFor(maxSecondKey);
+        if (!denseMatrix.isInBounds(firstKey, secondKey)
+                && 1L << firstKeyBits + secondKeyBits
+                        <= Math.max(
+                                MIN_MATRIX_SIZE,
+                                (long) MAX_MATRIX_SIZE_PER_ROW * rowIdsByKeyPair.size())) {
+            denseMatrix = denseMatrix.widenedCopy(firstKeyBits, secondKeyBits);
         }
-        if (matrix.contains(a, b)) {
-            matrix.rows[a << matrix.bBits | b] = row;
+        if (denseMatrix.isInBounds(firstKey, secondKey)) {
+            denseMatrix.transitionRows[firstKey << denseMatrix.secondKeyBits | secondKey] =
+                    transitionRow;
         }
     }
 
-    private static int bitsOf(int maxId) {
+    private static int bitsNeededFor(int maxId) {
         return Integer.SIZE - Integer.numberOfLeadingZeros(maxId);
     }
 }

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 /// incoming channel. Declares which elements of the state vector form the cache key.
 public final class RowSource {
 
-    private final int[] slots;
-    private final Finder finder;
-    private final int host;
-    private final int sender;
-    private final int partner;
-    private final @Nullable StepInput input;
-    private final @Nullable Predicate<int[]> guard;
+    private final int[] inputSlots;
+    private final Finder rowFinder;
+    private final int actingHostIndex;
+    private final int senderIndex;
+    private final int partnerIndex;
+    private final @Nullable StepInput stepInput;
+    private final @Nullable Predicate<int[]> environmentGuard;
 
     /// Returns the transition-table row for a state, or null if no action applies.
     @FunctionalInterface
@@ -26,115 +26,120 @@ public final class RowSource {
         @Nullable Row row(int[] state);
     }
 
-    public RowSource(int[] slots, Finder finder) {
-        this.slots = slots;
-        this.finder = finder;
-        host = -1;
-        sender = -1;
-        partner = -1;
-        input = null;
-        guard = null;
+    public RowSource(int[] inputSlots, Finder rowFinder) {
+        this.inputSlots = inputSlots;
+        this.rowFinder = rowFinder;
+        actingHostIndex = -1;
+        senderIndex = -1;
+        partnerIndex = -1;
+        stepInput = null;
+        environmentGuard = null;
     }
 
     private RowSource(
-            RowSource from, int host, int sender, int partner, @Nullable StepInput input) {
-        this.slots = from.slots;
-        this.finder = from.finder;
-        this.guard = from.guard;
-        this.host = host;
-        this.sender = sender;
-        this.partner = partner;
-        this.input = input;
+            RowSource original,
+            int actingHostIndex,
+            int senderIndex,
+            int partnerIndex,
+            @Nullable StepInput stepInput) {
+        this.inputSlots = original.inputSlots;
+        this.rowFinder = original.rowFinder;
+        this.environmentGuard = original.environmentGuard;
+        this.actingHostIndex = actingHostIndex;
+        this.senderIndex = senderIndex;
+        this.partnerIndex = partnerIndex;
+        this.stepInput = stepInput;
     }
 
-    private RowSource(RowSource from, int[] slots, Predicate<int[]> guard) {
-        this.slots = slots;
-        this.guard = guard;
-        finder = from.finder;
-        host = from.host;
-        sender = from.sender;
-        partner = from.partner;
-        input = from.input;
+    private RowSource(RowSource original, int[] inputSlots, Predicate<int[]> environmentGuard) {
+        this.inputSlots = inputSlots;
+        this.environmentGuard = environmentGuard;
+        rowFinder = original.rowFinder;
+        actingHostIndex = original.actingHostIndex;
+        senderIndex = original.senderIndex;
+        partnerIndex = original.partnerIndex;
+        stepInput = original.stepInput;
     }
 
     /// Returns a copy that describes its actions and their input.
-    public RowSource reading(StepInput stepInput) {
-        return new RowSource(this, host, sender, partner, stepInput);
+    public RowSource reading(StepInput newStepInput) {
+        return new RowSource(this, actingHostIndex, senderIndex, partnerIndex, newStepInput);
     }
 
     /// Returns a copy with the given acting host.
-    public RowSource by(int actingHost) {
-        return new RowSource(this, actingHost, sender, partner, input);
+    public RowSource by(int hostIndex) {
+        return new RowSource(this, hostIndex, senderIndex, partnerIndex, stepInput);
     }
 
     /// Returns a copy with the given sending host.
-    public RowSource from(int sendingHost) {
-        return new RowSource(this, host, sendingHost, partner, input);
+    public RowSource from(int sendingHostIndex) {
+        return new RowSource(this, actingHostIndex, sendingHostIndex, partnerIndex, stepInput);
     }
 
     /// Returns a copy with the given partner host.
-    public RowSource with(int partnerHost) {
-        return new RowSource(this, host, partnerHost, partnerHost, input);
+    public RowSource with(int partnerHostIndex) {
+        return new RowSource(this, actingHostIndex, partnerHostIndex, partnerHostIndex, stepInput);
     }
 
     /// Returns a source that has no row while a crash, a partition or the clock prevents the
     /// step.
     ///
-    /// @param tick the required clock value, or `Ticks.ANY`
-    public RowSource within(Environments environments, int slot, int tick) {
-        if (host < 0) {
+    /// @param requiredTick the required clock value, or `Ticks.ANY`
+    public RowSource within(Environments environments, int environmentSlot, int requiredTick) {
+        if (actingHostIndex < 0) {
             return this;
         }
-        var extendedSlots = Arrays.copyOf(slots, slots.length + 1);
-        extendedSlots[slots.length] = slot;
-        int from = sender < 0 ? host : sender;
+        var extendedSlots = Arrays.copyOf(inputSlots, inputSlots.length + 1);
+        extendedSlots[inputSlots.length] = environmentSlot;
+        int sourceHostIndex = senderIndex < 0 ? actingHostIndex : senderIndex;
         return new RowSource(
                 this,
                 extendedSlots,
                 state -> {
-                    var conditions = environments.at(state[slot]);
-                    return conditions.acts(host, tick)
-                            && conditions.connects(from, host)
-                            && (partner < 0
-                                    || conditions.isUp(partner)
-                                            && conditions.connects(host, partner));
+                    var environmentConditions = environments.at(state[environmentSlot]);
+                    return environmentConditions.acts(actingHostIndex, requiredTick)
+                            && environmentConditions.connects(sourceHostIndex, actingHostIndex)
+                            && (partnerIndex < 0
+                                    || environmentConditions.isUp(partnerIndex)
+                                            && environmentConditions.connects(
+                                                    actingHostIndex, partnerIndex));
                 });
     }
 
     /// Returns false if the environment prevents the steps of this source in a state.
     public boolean applies(int[] state) {
-        return guard == null || guard.test(state);
+        return environmentGuard == null || environmentGuard.test(state);
     }
 
     /// Returns the input of the actions, or null if the transitions are available only as rows.
     public @Nullable StepInput input() {
-        return input;
+        return stepInput;
     }
 
     /// Returns the index of the acting host, or -1.
     public int host() {
-        return host;
+        return actingHostIndex;
     }
 
     /// Returns the number of slots on which the row depends.
     public int slots() {
-        return slots.length;
+        return inputSlots.length;
     }
 
     /// Returns the `i`-th slot on which the row depends.
     public int slot(int i) {
-        return slots[i];
+        return inputSlots[i];
     }
 
     /// Returns true if the row depends on this slot.
     public boolean reads(int slot) {
-        return IntStream.of(slots).anyMatch(each -> each == slot);
+        return IntStream.of(inputSlots).anyMatch(inputSlot -> inputSlot == slot);
     }
 
     /// Returns the row for a state, or null if no action applies.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step of the model fails
     public @Nullable Row row(int[] state) {
-        return applies(state) ? finder.row(state) : null;
+        return applies(state) ? rowFinder.row(state) : null;
     }
 }

@@ -11,34 +11,35 @@ public sealed interface StepInput {
     int[] actions();
 
     /// Actions that read only the state that they change: a host's, or the shared variables.
-    record Own(int[] actions) implements StepInput {}
+    record OwnStateOnly(int[] actions) implements StepInput {}
 
     /// Actions that also read one other slot: another host, or the shared variables.
-    record Other(int[] actions, int slot) implements StepInput {}
+    record ReadsOtherSlot(int[] actions, int otherSlot) implements StepInput {}
 
     /// An action on the shared variables that reads the states of these hosts.
-    record AllHosts(int[] actions, int[] hosts) implements StepInput {}
+    record ReadsAllHosts(int[] actions, int[] hostIndexes) implements StepInput {}
 
     /// Actions that receive one packet from a channel.
-    record Delivery(int[] actions, Channel channel, PacketRows rows) implements StepInput {}
+    record PacketDelivery(int[] actions, Channel channel, DeliveryRowFinder deliveryRowFinder)
+            implements StepInput {}
 
     /// An action that reads the host's inbox.
-    record Inbox(int[] actions, Inboxes inboxes) implements StepInput {}
+    record ReadsInbox(int[] actions, InboxInterner inboxInterner) implements StepInput {}
 
     /// Finds the row for the delivery of a single packet.
     @FunctionalInterface
-    interface PacketRows {
-        Row row(int hostState, int message);
+    interface DeliveryRowFinder {
+        Row transitionRowFor(int hostStateId, int messageId);
     }
 
     /// Numbers the inboxes of one action.
-    interface Inboxes {
+    interface InboxInterner {
 
         /// Returns the id of the inbox in a state.
-        int inbox(int[] state);
+        int inboxIdIn(int[] state);
 
         /// Returns the inbox with this id.
-        Object value(int inbox);
+        Object inboxWithId(int inboxId);
 
         /// Returns false if the action is known to ignore this message.
         boolean mayRead(Message message);

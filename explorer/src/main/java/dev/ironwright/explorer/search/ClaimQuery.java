@@ -25,19 +25,22 @@ public interface ClaimQuery {
     sealed interface Input {
         /// The value of a slot.
         ///
-        /// @param key maps the ids of values that the claim cannot distinguish to the same id
-        record Value(int slot, boolean before, IntUnaryOperator key) implements Input {}
+        /// @param representativeIdOf maps the ids of values that the claim cannot distinguish to
+        ///     the same id
+        record SlotValue(int slot, boolean isBeforeStep, IntUnaryOperator representativeIdOf)
+                implements Input {}
 
         /// Whether the values of a slot before and after the step are equal.
-        record Equality(int slot) implements Input {}
+        record SlotUnchanged(int slot) implements Input {}
 
         /// All packets that a reader selects.
-        record AllPackets(InboxReader reader, boolean before) implements Input {}
+        record AllPackets(InboxReader inboxReader, boolean isBeforeStep) implements Input {}
 
         /// Each packet of a type that one host has sent.
         ///
-        /// @param position the packet's index in the argument of [#fails]
-        record EachPacket(Class<?> type, int sender, int position) implements Input {}
+        /// @param packetArgumentIndex the packet's index in the argument of [#fails]
+        record EachPacket(Class<?> messageType, int senderIndex, int packetArgumentIndex)
+                implements Input {}
     }
 
     /// Returns the current inputs, for which [#fails] is valid as long as the [#version] stays.
@@ -53,10 +56,10 @@ public interface ClaimQuery {
     /// If the claim needs more than the inputs, it is aborted before that read, and the
     /// [#version] increases. It therefore never sees an unreachable combination of values.
     ///
-    /// @param before the state before the step; only the inputs need to be valid
+    /// @param stateBefore the state before the step; only the inputs need to be valid
     /// @param packets the packet of each [Input.EachPacket]
     /// @throws dev.ironwright.protocols.model.MistakeException if the claim throws
-    boolean fails(int[] before, int[] state, List<Packet<?>> packets);
+    boolean fails(int[] stateBefore, int[] state, List<Packet<?>> packets);
 
     /// Adds to the inputs everything that the claim reads in a reachable state or step.
     ///

@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface DefaultMonitor extends Monitor {
 
     @Override
-    default boolean admits(Arrival state) {
+    default boolean admits(Arrival newState) {
         return true;
     }
 
@@ -24,7 +24,7 @@ public interface DefaultMonitor extends Monitor {
     }
 
     @Override
-    default int violation(Arrival state) {
+    default int violation(Arrival newState) {
         return NONE;
     }
 
@@ -34,12 +34,12 @@ public interface DefaultMonitor extends Monitor {
     }
 
     @Override
-    default int stepViolation(Arrival step) {
+    default int stepViolation(Arrival successor) {
         return NONE;
     }
 
     @Override
-    default long goals(Arrival state) {
+    default long goals(Arrival newState) {
         return 0;
     }
 
@@ -54,14 +54,14 @@ public interface DefaultMonitor extends Monitor {
     }
 
     @Override
-    default Claim failure(int claim, int @Nullable [] before, int[] after) {
+    default Claim failure(int claimIndex, int @Nullable [] stateBefore, int[] stateAfter) {
         throw new IllegalStateException(
                 "this monitor checks no claims, so it has no violation to describe");
     }
 
     @Override
     @Deprecated
-    default Optional<AbstractRun> beside(int claim, List<int[]> states) {
+    default Optional<AbstractRun> beside(int claimIndex, List<int[]> traceStates) {
         return Optional.empty();
     }
 

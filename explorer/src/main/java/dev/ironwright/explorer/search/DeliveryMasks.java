@@ -22,178 +22,216 @@ final class DeliveryMasks {
 
     // The words for one host state. The rest are counters of the visits to each packet's row,
     // sliced by bit so that all packets are counted at once.
-    private static final int TRIED = 0;
-    private static final int ENABLED = 1;
-    private static final int COUNTERS = 2;
-    private static final int STRIDE = 8;
+    private static final int TRIED_MASK_OFFSET = 0;
+    private static final int ENABLED_MASK_OFFSET = 1;
+    private static final int VISIT_COUNTERS_OFFSET = 2;
+    private static final int LONGS_PER_HOST_STATE = 8;
 
-    private final Tables tables;
-    private final RowCounts rowCounts;
-    private final Map<Integer, StepInput.PacketRows> rowsByChannel = new HashMap<>();
-    private Word[] packetWords = {};
-    private int knownPackets;
+    private final Tables transitionTables;
+    private final CoverageCounters coverageCounters;
+    private final Map<Integer, StepInput.DeliveryRowFinder> rowFindersByChannel = new HashMap<>();
+    private PacketGroup[] packetGroups = {};
+    private int knownPacketCount;
 
     // The enabled deliveries of the current state, sorted by channel and message.
-    private long[] order = new long[16];
-    private Bundle[] foundBundles = new Bundle[16];
-    private int count;
+    private long[] deliverySortKeys = new long[16];
+    private Bundle[] enabledDeliveries = new Bundle[16];
+    private int deliveryCount;
 
     /// Up to 64 packets with the same destination.
-    private static final class Word {
-        final int index;
-        final int host;
+    private static final class PacketGroup {
+        final int bitsetWordIndex;
+        final int receiverIndex;
 
         /// The channel slot and message id of each bit.
-        final long[] packets = new long[Long.SIZE];
+        final long[] channelAndMessageByBit = new long[Long.SIZE];
 
-        final RowCache rows = new RowCache();
-        long receivable;
-        long[] byState = {};
+        final TransitionRowCache transitionRowCache = new TransitionRowCache();
+        long receivableMask;
+        long[] masksByHostState = {};
 
-        Word(int index, int host) {
-            this.index = index;
-            this.host = host;
+        PacketGroup(int bitsetWordIndex, int receiverIndex) {
+            this.bitsetWordIndex = bitsetWordIndex;
+            this.receiverIndex = receiverIndex;
         }
     }
 
-    DeliveryMasks(Tables tables, RowCounts rowCounts) {
-        this.tables = tables;
-        this.rowCounts = rowCounts;
-        rowCounts.onFlush(this::flush);
+    DeliveryMasks(Tables transitionTables, CoverageCounters coverageCounters) {
+        this.transitionTables = transitionTables;
+        this.coverageCounters = coverageCounters;
+        coverageCounters.addFlushTask(this::flushVisitCounters);
     }
 
     /// Registers the rows of a channel.
-    void register(StepInput.Delivery delivery) {
-        rowsByChannel.put(delivery.channel().slot(), delivery.rows());
+    void registerChannel(StepInput.PacketDelivery delivery) {
+        rowFindersByChannel.put(delivery.channel().slot(), delivery.deliveryRowFinder());
     }
 
     /// Learns the packets that were discovered since the last call.
-    void refresh() {
-        var numbers = tables.packetNumbers();
-        for (; knownPackets < numbers.size(); knownPackets++) {
-            var entry = numbers.discovered(knownPackets);
-            if (entry.receivable() && entry.number() < PacketNumbers.BITS) {
-                var packetWord = word(entry.number() >>> 6, tables.channelAt(entry.channel()).to());
-                packetWord.receivable |= 1L << entry.number();
-                packetWord.packets[entry.number() & 63] =
-                        (long) entry.channel() << Integer.SIZE | entry.message();
+    void indexNewPackets() {
+        var packetNumbering = transitionTables.packetNumbers();
+        for (; knownPacketCount < packetNumbering.size(); knownPacketCount++) {
+            var numberedPacket = packetNumbering.discovered(knownPacketCount);
+            if (numberedPacket.receivable() && numberedPacket.number() < PacketNumbers.BITS) {
+                var packetGroup =
+                        findOrAddPacketGroup(
+                                numberedPacket.number() >>> 6,
+                                transitionTables.channelAt(numberedPacket.channel()).to());
+                packetGroup.receivableMask |= 1L << numberedPacket.number();
+                packetGroup.channelAndMessageByBit[numberedPacket.number() & 63] =
+                        (long) numberedPacket.channel() << Integer.SIZE | numberedPacket.message();
             }
         }
     }
 
-    private Word word(int index, int host) {
-        for (var packetWord : packetWords) {
-            if (packetWord.index == index) {
-                return packetWord;
+    private PacketGroup findOrAddPacketGroup(int bitsetWordIndex, int receiverIndex) {
+        for (var packetGroup : packetGroups) {
+            if (packetGroup.bitsetWordIndex == bitsetWordIndex) {
+                return packetGroup;
             }
         }
-        packetWords = ObjectArrays.concat(packetWords, new Word(index, host));
-        return packetWords[packetWords.length - 1];
+        packetGroups =
+                ObjectArrays.concat(packetGroups, new PacketGroup(bitsetWordIndex, receiverIndex));
+        return packetGroups[packetGroups.length - 1];
     }
 
     /// Adds the deliveries of a state, and counts the visits to their rows.
-    void add(int[] state, PacketSet inFlight, EnabledMoves into) {
-        count = 0;
-        for (var packetWord : packetWords) {
-            long inFlightBits = inFlight.word(packetWord.index) & packetWord.receivable;
+    void collectEnabledDeliveries(
+            int[] state, PacketSet packetsInFlight, EnabledTransitions enabledTransitions) {
+        deliveryCount = 0;
+        for (var packetGroup : packetGroups) {
+            long inFlightBits =
+                    packetsInFlight.word(packetGroup.bitsetWordIndex) & packetGroup.receivableMask;
             if (inFlightBits == 0) {
                 continue;
             }
-            int hostState = state[packetWord.host];
-            int offset = STRIDE * hostState;
-            if (offset >= packetWord.byState.length
-                    || (inFlightBits & ~packetWord.byState[offset + TRIED]) != 0) {
-                learn(packetWord, hostState, inFlightBits);
+            int hostStateId = state[packetGroup.receiverIndex];
+            int hostStateOffset = LONGS_PER_HOST_STATE * hostStateId;
+            if (hostStateOffset >= packetGroup.masksByHostState.length
+                    || (inFlightBits
+                                    & ~packetGroup
+                                            .masksByHostState[hostStateOffset + TRIED_MASK_OFFSET])
+                            != 0) {
+                evaluateUntriedPackets(packetGroup, hostStateId, inFlightBits);
             }
-            var masks = packetWord.byState;
-            long carry = inFlightBits;
-            for (int i = COUNTERS; i < STRIDE; i++) {
-                long before = masks[offset + i];
-                masks[offset + i] = before ^ carry;
-                carry &= before;
+            var hostStateMasks = packetGroup.masksByHostState;
+            long counterCarryBits = inFlightBits;
+            for (int i = VISIT_COUNTERS_OFFSET; i < LONGS_PER_HOST_STATE; i++) {
+                long oldCounterBits = hostStateMasks[hostStateOffset + i];
+                hostStateMasks[hostStateOffset + i] = oldCounterBits ^ counterCarryBits;
+                counterCarryBits &= oldCounterBits;
             }
-            if (carry != 0) {
-                countVisits(packetWord, hostState, carry, 1L << STRIDE - COUNTERS);
+            if (counterCarryBits != 0) {
+                countVisits(
+                        packetGroup,
+                        hostStateId,
+                        counterCarryBits,
+                        1L << LONGS_PER_HOST_STATE - VISIT_COUNTERS_OFFSET);
             }
-            for (long bits = inFlightBits & masks[offset + ENABLED]; bits != 0; bits &= bits - 1) {
-                int bit = Long.numberOfTrailingZeros(bits);
-                insert(
-                        packetWord.packets[bit],
-                        packetWord.rows.bundle(entry(packetWord, hostState, bit)));
+            for (long remainingBits =
+                            inFlightBits & hostStateMasks[hostStateOffset + ENABLED_MASK_OFFSET];
+                    remainingBits != 0;
+                    remainingBits &= remainingBits - 1) {
+                int packetBitIndex = Long.numberOfTrailingZeros(remainingBits);
+                insertDeliverySorted(
+                        packetGroup.channelAndMessageByBit[packetBitIndex],
+                        packetGroup.transitionRowCache.transitionsOf(
+                                cacheEntryFor(packetGroup, hostStateId, packetBitIndex)));
             }
         }
-        for (int i = 0; i < count; i++) {
-            into.add(foundBundles[i]);
+        for (int i = 0; i < deliveryCount; i++) {
+            enabledTransitions.addGroup(enabledDeliveries[i]);
         }
     }
 
-    private void insert(long packet, Bundle bundle) {
-        if (count == order.length) {
-            order = Arrays.copyOf(order, 2 * count);
-            foundBundles = Arrays.copyOf(foundBundles, 2 * count);
+    private void insertDeliverySorted(long channelAndMessage, Bundle deliveryTransitions) {
+        if (deliveryCount == deliverySortKeys.length) {
+            deliverySortKeys = Arrays.copyOf(deliverySortKeys, 2 * deliveryCount);
+            enabledDeliveries = Arrays.copyOf(enabledDeliveries, 2 * deliveryCount);
         }
-        int offset = count++;
-        for (; offset > 0 && order[offset - 1] > packet; offset--) {
-            order[offset] = order[offset - 1];
-            foundBundles[offset] = foundBundles[offset - 1];
+        int insertionIndex = deliveryCount++;
+        for (;
+                insertionIndex > 0 && deliverySortKeys[insertionIndex - 1] > channelAndMessage;
+                insertionIndex--) {
+            deliverySortKeys[insertionIndex] = deliverySortKeys[insertionIndex - 1];
+            enabledDeliveries[insertionIndex] = enabledDeliveries[insertionIndex - 1];
         }
-        order[offset] = packet;
-        foundBundles[offset] = bundle;
+        deliverySortKeys[insertionIndex] = channelAndMessage;
+        enabledDeliveries[insertionIndex] = deliveryTransitions;
     }
 
-    private void learn(Word packetWord, int hostState, long inFlightBits) {
-        int offset = STRIDE * hostState;
-        if (offset >= packetWord.byState.length) {
-            packetWord.byState =
+    private void evaluateUntriedPackets(
+            PacketGroup packetGroup, int hostStateId, long inFlightBits) {
+        int hostStateOffset = LONGS_PER_HOST_STATE * hostStateId;
+        if (hostStateOffset >= packetGroup.masksByHostState.length) {
+            packetGroup.masksByHostState =
                     Arrays.copyOf(
-                            packetWord.byState,
-                            Math.max(2 * packetWord.byState.length, offset + STRIDE));
+                            packetGroup.masksByHostState,
+                            Math.max(
+                                    2 * packetGroup.masksByHostState.length,
+                                    hostStateOffset + LONGS_PER_HOST_STATE));
         }
-        for (long bits = inFlightBits & ~packetWord.byState[offset + TRIED];
-                bits != 0;
-                bits &= bits - 1) {
-            if (entry(packetWord, hostState, Long.numberOfTrailingZeros(bits)) > 0) {
-                packetWord.byState[offset + ENABLED] |= Long.lowestOneBit(bits);
+        for (long remainingBits =
+                        inFlightBits
+                                & ~packetGroup
+                                        .masksByHostState[hostStateOffset + TRIED_MASK_OFFSET];
+                remainingBits != 0;
+                remainingBits &= remainingBits - 1) {
+            if (cacheEntryFor(packetGroup, hostStateId, Long.numberOfTrailingZeros(remainingBits))
+                    > 0) {
+                packetGroup.masksByHostState[hostStateOffset + ENABLED_MASK_OFFSET] |=
+                        Long.lowestOneBit(remainingBits);
             }
         }
-        packetWord.byState[offset + TRIED] |= inFlightBits;
+        packetGroup.masksByHostState[hostStateOffset + TRIED_MASK_OFFSET] |= inFlightBits;
     }
 
     /// Returns the cache entry for delivering a packet to a host in the given state, creating
-    /// the entry if necessary. The packet is identified by its bit in `packetWord`.
-    private int entry(Word packetWord, int hostState, int bit) {
-        int entry = packetWord.rows.get(hostState, bit);
-        return entry == RowCache.ABSENT ? newEntry(packetWord, hostState, bit) : entry;
+    /// the entry if necessary. The packet is identified by its bit in `packetGroup`.
+    private int cacheEntryFor(PacketGroup packetGroup, int hostStateId, int packetBitIndex) {
+        int cacheEntry = packetGroup.transitionRowCache.get(hostStateId, packetBitIndex);
+        return cacheEntry == TransitionRowCache.ABSENT_ENTRY
+                ? newCacheEntry(packetGroup, hostStateId, packetBitIndex)
+                : cacheEntry;
     }
 
-    private int newEntry(Word packetWord, int hostState, int bit) {
-        long packet = packetWord.packets[bit];
-        var row =
-                Objects.requireNonNull(rowsByChannel.get((int) (packet >>> Integer.SIZE)))
-                        .row(hostState, (int) packet);
-        row.meet();
-        return packetWord.rows.put(hostState, bit, row);
+    private int newCacheEntry(PacketGroup packetGroup, int hostStateId, int packetBitIndex) {
+        long channelAndMessage = packetGroup.channelAndMessageByBit[packetBitIndex];
+        var transitionRow =
+                Objects.requireNonNull(
+                                rowFindersByChannel.get((int) (channelAndMessage >>> Integer.SIZE)))
+                        .transitionRowFor(hostStateId, (int) channelAndMessage);
+        transitionRow.meet();
+        return packetGroup.transitionRowCache.put(hostStateId, packetBitIndex, transitionRow);
     }
 
-    private void countVisits(Word packetWord, int hostState, long packets, long visitCount) {
-        for (long bits = packets; bits != 0; bits &= bits - 1) {
-            rowCounts.visit(
-                    packetWord.rows.rowId(
-                            entry(packetWord, hostState, Long.numberOfTrailingZeros(bits))),
+    private void countVisits(
+            PacketGroup packetGroup, int hostStateId, long packetMask, long visitCount) {
+        for (long remainingBits = packetMask;
+                remainingBits != 0;
+                remainingBits &= remainingBits - 1) {
+            coverageCounters.countRowVisits(
+                    packetGroup.transitionRowCache.rowIdOf(
+                            cacheEntryFor(
+                                    packetGroup,
+                                    hostStateId,
+                                    Long.numberOfTrailingZeros(remainingBits))),
                     visitCount);
         }
     }
 
-    private void flush() {
-        for (var packetWord : packetWords) {
-            for (int offset = 0; offset < packetWord.byState.length; offset += STRIDE) {
-                for (int i = COUNTERS; i < STRIDE; i++) {
+    private void flushVisitCounters() {
+        for (var packetGroup : packetGroups) {
+            for (int hostStateOffset = 0;
+                    hostStateOffset < packetGroup.masksByHostState.length;
+                    hostStateOffset += LONGS_PER_HOST_STATE) {
+                for (int i = VISIT_COUNTERS_OFFSET; i < LONGS_PER_HOST_STATE; i++) {
                     countVisits(
-                            packetWord,
-                            offset / STRIDE,
-                            packetWord.byState[offset + i],
-                            1L << i - COUNTERS);
-                    packetWord.byState[offset + i] = 0;
+                            packetGroup,
+                            hostStateOffset / LONGS_PER_HOST_STATE,
+                            packetGroup.masksByHostState[hostStateOffset + i],
+                            1L << i - VISIT_COUNTERS_OFFSET);
+                    packetGroup.masksByHostState[hostStateOffset + i] = 0;
                 }
             }
         }

@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.search;
 
-import dev.ironwright.explorer.checkpoint.Manifest.Level;
-import dev.ironwright.explorer.store.Chunk;
+import dev.ironwright.explorer.checkpoint.Manifest.LevelChunkRange;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.PackedLayout;
-import dev.ironwright.explorer.store.Predecessor;
+import dev.ironwright.explorer.store.PredecessorLink;
+import dev.ironwright.explorer.store.StateChunk;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,28 +14,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// workers take one at a time.
 public final class Frontier {
 
-    private final ChunkLog log;
-    private final int start;
-    private final AtomicInteger next;
-    private final int end;
+    private final ChunkLog stateLog;
+    private final int startChunk;
+    private final AtomicInteger nextChunk;
+    private final int endChunk;
 
-    /// Creates a frontier of the chunks from `start`, inclusive, to `end`, exclusive.
-    public Frontier(ChunkLog log, int start, int end) {
-        this(log, new Level(start, start, end));
+    /// Creates a frontier of the chunks from `startChunk`, inclusive, to `endChunk`, exclusive.
+    public Frontier(ChunkLog stateLog, int startChunk, int endChunk) {
+        this(stateLog, new LevelChunkRange(startChunk, startChunk, endChunk));
     }
 
-    public Frontier(ChunkLog log, Level level) {
-        this.log = log;
-        start = level.start();
-        end = level.end();
-        next = new AtomicInteger(level.next());
+    public Frontier(ChunkLog stateLog, LevelChunkRange chunkRange) {
+        this.stateLog = stateLog;
+        startChunk = chunkRange.startChunk();
+        endChunk = chunkRange.endChunk();
+        nextChunk = new AtomicInteger(chunkRange.nextChunk());
     }
 
     /// Returns the next chunk, or null if none is left. Each chunk is returned once.
-    public @Nullable Chunk take() {
-        while (!exhausted()) {
-            int number = next.getAndIncrement();
-            var chunk = number < end ? log.take(number) : null;
+    public @Nullable StateChunk takeNextChunk() {
+        while (!isExhausted()) {
+            int chunkNumber = nextChunk.getAndIncrement();
+            var chunk = chunkNumber < endChunk ? stateLog.takeForExpansion(chunkNumber) : null;
             if (chunk != null) {
                 return chunk;
             }
@@ -44,84 +44,88 @@ public final class Frontier {
     }
 
     /// Returns true if every chunk has been taken.
-    public boolean exhausted() {
-        return next.get() >= end;
+    public boolean isExhausted() {
+        return nextChunk.get() >= endChunk;
     }
 
     /// Returns the number of chunks left.
-    public int chunks() {
-        return Math.max(0, end - next.get());
+    public int remainingChunkCount() {
+        return Math.max(0, endChunk - nextChunk.get());
     }
 
     /// Returns true if some chunk has been taken.
     public boolean hasStarted() {
-        return next.get() > start;
+        return nextChunk.get() > startChunk;
     }
 
     /// Returns the position for a checkpoint. The workers must be paused.
-    public Level level() {
-        return new Level(start, Math.min(end, next.get()), end);
+    public LevelChunkRange chunkRange() {
+        return new LevelChunkRange(startChunk, Math.min(endChunk, nextChunk.get()), endChunk);
     }
 
     /// Returns the frontier of the next level.
     public Frontier nextLevel() {
-        return new Frontier(log, end, log.chunks());
+        return new Frontier(stateLog, endChunk, stateLog.chunkCount());
     }
 
     /// Appends one worker's new states to the state log, as chunks of the next level.
     public static final class Writer implements StateSink {
 
-        private final ChunkLog log;
-        private final int capacity;
-        private Chunk chunk;
+        private final ChunkLog stateLog;
+        private final int maxStatesPerChunk;
+        private StateChunk currentChunk;
 
-        public Writer(ChunkLog log, PackedLayout layout) {
-            this(log, layout, Chunk.CAPACITY);
+        public Writer(ChunkLog stateLog, PackedLayout layout) {
+            this(stateLog, layout, StateChunk.MAX_STATES);
         }
 
-        /// @param capacity the maximum number of states in a chunk
-        public Writer(ChunkLog log, PackedLayout layout, int capacity) {
-            this.log = log;
-            this.capacity = capacity;
-            chunk = log.begin(layout);
+        /// @param maxStatesPerChunk the maximum number of states in a chunk
+        public Writer(ChunkLog stateLog, PackedLayout layout, int maxStatesPerChunk) {
+            this.stateLog = stateLog;
+            this.maxStatesPerChunk = maxStatesPerChunk;
+            currentChunk = stateLog.allocateChunk(layout);
         }
 
         @Override
         public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
-            if (chunk.size() == capacity || !chunk.add(fingerprint, sleepSet, state, slotsInUse)) {
-                log.seal(chunk);
-                chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, sleepSet));
-                if (!chunk.add(fingerprint, sleepSet, state, slotsInUse)) {
+            if (currentChunk.size() == maxStatesPerChunk
+                    || !currentChunk.tryAddState(fingerprint, sleepSet, state, slotsInUse)) {
+                stateLog.storeCompletedChunk(currentChunk);
+                currentChunk =
+                        stateLog.allocateChunk(
+                                currentChunk.layout().widenedFor(state, slotsInUse, sleepSet));
+                if (!currentChunk.tryAddState(fingerprint, sleepSet, state, slotsInUse)) {
                     throw new IllegalStateException(
                             "a state does not fit the bit layout that was widened for it");
                 }
             }
-            return chunk.numberOf(chunk.size() - 1);
+            return currentChunk.stateNumberOf(currentChunk.size() - 1);
         }
 
         @Override
-        public void reachedFrom(long from, int ordinal) {
-            chunk.reached(Predecessor.of(from, ordinal));
+        public void recordPredecessor(long predecessorNumber, int transitionIndex) {
+            currentChunk.setLastPredecessor(
+                    PredecessorLink.encode(predecessorNumber, transitionIndex));
         }
 
         /// See [ChunkLog#recycle].
-        void recycle(Chunk expandedChunk) {
-            log.recycle(expandedChunk);
+        void recycle(StateChunk expandedChunk) {
+            stateLog.recycle(expandedChunk);
         }
 
         /// See [Chunk#attach(int[], Object[])].
-        void attach(int[] slots, Object[] values) {
-            chunk.attach(slots, values);
+        void attachSlotValues(int[] uninternedSlots, Object[] slotValues) {
+            currentChunk.attachToLastState(uninternedSlots, slotValues);
         }
 
         /// Marks the most recently added state as the initial state with the given index.
-        public void initial(int ordinal) {
-            chunk.reached(Predecessor.initial(ordinal));
+        public void markAsInitialState(int initialStateIndex) {
+            currentChunk.setLastPredecessor(PredecessorLink.forInitialState(initialStateIndex));
         }
 
-        public PackedLayout close() {
-            log.seal(chunk);
-            return chunk.layout();
+        public PackedLayout finishAndGetLayout() {
+            stateLog.storeCompletedChunk(currentChunk);
+            return currentChunk.layout();
         }
     }
 }

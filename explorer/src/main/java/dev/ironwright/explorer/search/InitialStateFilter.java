@@ -7,76 +7,85 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.stream.Collectors;
 
-/// Evaluates constraints, invariants and goals on the initial states. A [Worker] does the same
-/// for all other states.
+/// Evaluates constraints, invariants and goals on the initial states. A [SearchWorker] does the
+/// same for all other states.
 public record InitialStateFilter(
-        Tables tables, Monitor monitor, Findings findings, RowCounts rowCounts) {
+        Tables transitionTables,
+        Monitor claimMonitor,
+        SearchFindings findings,
+        CoverageCounters coverageCounters) {
 
     /// Returns true if an initial state satisfies all constraints. Invariants are still checked
     /// in a pruned state.
     ///
-    /// @param index the state's index among the initial states
-    public boolean admits(int[] state, int index) {
-        var arrival = Arrival.at(state);
-        if (monitor.admits(arrival)) {
+    /// @param initialStateIndex the state's index among the initial states
+    public boolean passesConstraints(int[] state, int initialStateIndex) {
+        var stateBuffer = Arrival.at(state);
+        if (claimMonitor.admits(stateBuffer)) {
             return true;
         }
-        rowCounts.countPruned(arrival, monitor);
-        violation(arrival, Findings.initial(index));
+        coverageCounters.countPrunedState(stateBuffer, claimMonitor);
+        recordAnyViolation(stateBuffer, SearchFindings.prunedInitialStateNumber(initialStateIndex));
         return false;
     }
 
     /// Checks invariants and goals in an admitted initial state.
-    public void check(int[] state, long number) {
+    public void checkInvariantsAndGoals(int[] state, long stateNumber) {
         try {
-            var arrival = Arrival.at(state);
-            violation(arrival, number);
-            findings.goals(monitor.goals(arrival), number);
+            var stateBuffer = Arrival.at(state);
+            recordAnyViolation(stateBuffer, stateNumber);
+            findings.recordGoals(claimMonitor.goals(stateBuffer), stateNumber);
         } catch (MistakeException e) {
-            findings.failed(new Findings.Failure(e.mistake(), number, -1));
+            findings.recordFailure(new SearchFindings.ModelFailure(e.mistake(), stateNumber, -1));
         }
     }
 
-    private void violation(Arrival arrival, long number) {
-        int claim = monitor.violation(arrival);
-        if (claim != Monitor.NONE) {
-            findings.broken(claim, monitor, arrival, number, -1);
+    private void recordAnyViolation(Arrival stateBuffer, long stateNumber) {
+        int claimIndex = claimMonitor.violation(stateBuffer);
+        if (claimIndex != Monitor.NONE) {
+            findings.recordViolations(claimIndex, claimMonitor, stateBuffer, stateNumber, -1);
         }
     }
 
     /// Rejects a search without initial states, in which every invariant would hold vacuously.
     ///
-    /// @throws MistakeException if `states` is 0
-    public void require(long states) {
-        if (states == 0) {
-            throw none(tables, monitor);
+    /// @throws MistakeException if `initialStateCount` is 0
+    public void requireInitialStates(long initialStateCount) {
+        if (initialStateCount == 0) {
+            throw noInitialStateError(transitionTables, claimMonitor);
         }
     }
 
     /// Returns the error for constraints that prune every initial state.
-    public static MistakeException none(Tables tables, Monitor monitor) {
-        var initial = tables.initial();
-        var claims = tables.instance().model().claims();
-        var constraints =
-                monitor.constraints().stream()
-                        .filter(constraint ->
-                                initial.stream()
-                                        .anyMatch(s -> monitor.breaks(constraint, Arrival.at(s))))
+    public static MistakeException noInitialStateError(
+            Tables transitionTables, Monitor claimMonitor) {
+        var initialStates = transitionTables.initial();
+        var claims = transitionTables.instance().model().claims();
+        var violatedConstraints =
+                claimMonitor.constraints().stream()
+                        .filter(constraintIndex ->
+                                initialStates.stream()
+                                        .anyMatch(initialState ->
+                                                claimMonitor.breaks(
+                                                        constraintIndex, Arrival.at(initialState))))
                         .map(claims::get)
                         .toList();
-        var names = constraints.stream().map(each -> each.name()).collect(Collectors.joining(", "));
-        var site = Mistake.Site.of(constraints.getFirst().record(), "holds");
+        var constraintNames =
+                violatedConstraints.stream()
+                        .map(constraintType -> constraintType.name())
+                        .collect(Collectors.joining(", "));
+        var errorSite = Mistake.Site.of(violatedConstraints.getFirst().record(), "holds");
         return new Mistake(
                         Mistake.Kind.NO_INITIAL_STATE,
-                        site,
-                        tables.beginsElsewhere()
+                        errorSite,
+                        transitionTables.beginsElsewhere()
                                 ? "there is nothing to explore, because the start state"
                                         + " is pruned by the constraint "
-                                        + names
+                                        + constraintNames
                                 : "there is nothing to explore,"
                                         + (" because the constraint %s prunes every"
                                                         + " initial state (%d in total)")
-                                                .formatted(names, initial.size()),
+                                                .formatted(constraintNames, initialStates.size()),
                         "A constraint must be true in the states to explore. Check"
                                 + " whether its condition is inverted or too strict.")
                 .asException();

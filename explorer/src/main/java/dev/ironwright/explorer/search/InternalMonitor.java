@@ -13,7 +13,7 @@ import java.util.function.Function;
 public interface InternalMonitor extends Monitor {
 
     @Override
-    boolean allowsStuttering(int context, int[] state);
+    boolean allowsStuttering(int stepContextId, int[] state);
 
     @Override
     Optional<Function<LocalGraph, ClaimVisibility>> visibilityAnalysis();
@@ -22,12 +22,12 @@ public interface InternalMonitor extends Monitor {
     void checkSymmetry();
 
     @Override
-    Optional<AbstractRun> specificationRun(int claim, List<int[]> states);
+    Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates);
 
     @Override
     @Deprecated
-    default boolean rightAtRest(int context, int[] state) {
-        return allowsStuttering(context, state);
+    default boolean rightAtRest(int stepContextId, int[] state) {
+        return allowsStuttering(stepContextId, state);
     }
 
     @Override
@@ -44,7 +44,7 @@ public interface InternalMonitor extends Monitor {
 
     @Override
     @Deprecated
-    default Optional<AbstractRun> beside(int claim, List<int[]> states) {
-        return specificationRun(claim, states);
+    default Optional<AbstractRun> beside(int claimIndex, List<int[]> traceStates) {
+        return specificationTrace(claimIndex, traceStates);
     }
 }

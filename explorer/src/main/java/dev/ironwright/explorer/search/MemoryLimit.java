@@ -9,36 +9,40 @@ import java.util.OptionalLong;
 public final class MemoryLimit {
 
     /// The approximate non-heap overhead of the JVM.
-    private static final long JVM_OVERHEAD = 144L << 20;
+    private static final long JVM_OVERHEAD_BYTES = 144L << 20;
 
     /// Below this the machine's memory is not queried.
-    private static final long QUERY_THRESHOLD = 512L << 20;
+    private static final long MIN_BYTES_TO_QUERY_OS = 512L << 20;
 
-    private final OptionalLong configuredLimit;
-    private volatile long limit;
+    private final OptionalLong configuredLimitBytes;
+    private volatile long limitBytes;
 
-    /// @param configuredLimit the limit for the whole process in bytes; if empty, 75% of
+    /// @param configuredLimitBytes the limit for the whole process in bytes; if empty, 75% of
     ///   physical memory
-    public MemoryLimit(OptionalLong configuredLimit) {
-        this.configuredLimit = configuredLimit;
-        limit = configuredLimit.isPresent() ? configuredLimit.getAsLong() - JVM_OVERHEAD : 0;
+    public MemoryLimit(OptionalLong configuredLimitBytes) {
+        this.configuredLimitBytes = configuredLimitBytes;
+        limitBytes =
+                configuredLimitBytes.isPresent()
+                        ? configuredLimitBytes.getAsLong() - JVM_OVERHEAD_BYTES
+                        : 0;
     }
 
     /// Returns true if the limit is exceeded.
     ///
     /// @param offHeapBytes the off-heap memory in use, in bytes
-    public boolean exceeded(long offHeapBytes) {
-        long heap = heap();
-        if (configuredLimit.isEmpty()
-                && offHeapBytes + heap < QUERY_THRESHOLD
-                && heap < Runtime.getRuntime().maxMemory() / 2) {
+    public boolean isExceeded(long offHeapBytes) {
+        long heapBytes = usedHeapBytes();
+        if (configuredLimitBytes.isEmpty()
+                && offHeapBytes + heapBytes < MIN_BYTES_TO_QUERY_OS
+                && heapBytes < Runtime.getRuntime().maxMemory() / 2) {
             return false;
         }
-        return isOverLimit(offHeapBytes, heap) && isOverLimitAfterGc(offHeapBytes);
+        return isOverLimit(offHeapBytes, heapBytes) && isOverLimitAfterGc(offHeapBytes);
     }
 
-    private boolean isOverLimit(long offHeapBytes, long heap) {
-        return offHeapBytes + heap > limit() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
+    private boolean isOverLimit(long offHeapBytes, long heapBytes) {
+        return offHeapBytes + heapBytes > limitBytes()
+                || heapBytes > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
     /// Returns true if memory use exceeds the limit even after a garbage collection. Use just
@@ -46,23 +50,24 @@ public final class MemoryLimit {
     /// each free little.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
     private synchronized boolean isOverLimitAfterGc(long offHeapBytes) {
-        if (!isOverLimit(offHeapBytes, heap())) {
+        if (!isOverLimit(offHeapBytes, usedHeapBytes())) {
             return false;
         }
         System.gc();
-        return isOverLimit(offHeapBytes + limit() / 32, heap());
+        return isOverLimit(offHeapBytes + limitBytes() / 32, usedHeapBytes());
     }
 
-    private long limit() {
-        if (limit == 0) {
-            var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-            limit = machine.getTotalMemorySize() / 4 * 3 - JVM_OVERHEAD;
+    private long limitBytes() {
+        if (limitBytes == 0) {
+            var operatingSystem =
+                    (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+            limitBytes = operatingSystem.getTotalMemorySize() / 4 * 3 - JVM_OVERHEAD_BYTES;
         }
-        return limit;
+        return limitBytes;
     }
 
     /// Returns the heap usage in bytes, including garbage.
-    public static long heap() {
+    public static long usedHeapBytes() {
         var runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();
     }

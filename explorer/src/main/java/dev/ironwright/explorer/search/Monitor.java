@@ -35,7 +35,7 @@ public interface Monitor {
 
     /// Returns true if a new state satisfies every constraint, assuming that its predecessor
     /// does.
-    boolean admits(Arrival state);
+    boolean admits(Arrival newState);
 
     /// Returns false if [#admits] accepts every state.
     boolean constrains();
@@ -52,47 +52,48 @@ public interface Monitor {
 
     /// Returns the index of the first claim that a new state violates, or [#NONE].
     ///
-    /// @param state a state whose predecessor violates no claim
-    int violation(Arrival state);
+    /// @param newState a state whose predecessor violates no claim
+    int violation(Arrival newState);
 
     /// Like [#violation], for a state whose predecessor was checked by this same monitor.
-    default int nextViolation(Arrival state) {
-        return violation(state);
+    default int nextViolation(Arrival newState) {
+        return violation(newState);
     }
 
     /// Returns true if a new state, or the step to it, violates the given claim or constraint.
     ///
-    /// @param claim the claim's index
-    /// @param state a state whose predecessor satisfies the claim
-    default boolean breaks(int claim, Arrival state) {
-        boolean step = state.before() != null && watchesSteps();
-        return violation(state) == claim || step && stepViolation(state) == claim;
+    /// @param claimIndex the claim's index
+    /// @param newState a state whose predecessor satisfies the claim
+    default boolean breaks(int claimIndex, Arrival newState) {
+        boolean checksStepClaims = newState.before() != null && watchesSteps();
+        return violation(newState) == claimIndex
+                || checksStepClaims && stepViolation(newState) == claimIndex;
     }
 
     /// Returns true if [#stepViolation] must be called for every transition.
     boolean watchesSteps();
 
     /// Returns the index of the first claim that a transition violates, or [#NONE].
-    int stepViolation(Arrival step);
+    int stepViolation(Arrival successor);
 
     /// Returns true if a stuttering step from this state is known to satisfy all step claims,
     /// so that [#changeViolation] may be used.
     ///
-    /// @param context the [#stepContext] of the state
-    default boolean allowsStuttering(int context, int[] state) {
-        return rightAtRest(context, state);
+    /// @param stepContextId the [#stepContext] of the state
+    default boolean allowsStuttering(int stepContextId, int[] state) {
+        return rightAtRest(stepContextId, state);
     }
 
     /// @deprecated override and call [#allowsStuttering]
     @Deprecated
-    default boolean rightAtRest(int context, int[] state) {
+    default boolean rightAtRest(int stepContextId, int[] state) {
         return false;
     }
 
     /// Like [#stepViolation], for a transition from a state for which [#allowsStuttering] is
     /// true.
-    default int changeViolation(Arrival step) {
-        return stepViolation(step);
+    default int changeViolation(Arrival successor) {
+        return stepViolation(successor);
     }
 
     /// Returns the visibility analysis for partial-order reduction, or empty if any step may be
@@ -115,7 +116,7 @@ public interface Monitor {
 
     /// Returns the events that are cached as satisfying all step claims in this context. Event
     /// `e` has bit `e + 1`. The array must not be modified.
-    default long[] rightEvents(int context) {
+    default long[] rightEvents(int stepContextId) {
         return NO_EVENTS;
     }
 
@@ -123,8 +124,8 @@ public interface Monitor {
     ///
     /// @deprecated the search calls [#rightEvents] instead
     @Deprecated
-    default boolean knownRight(int context, int event) {
-        return BitSet.valueOf(rightEvents(context)).get(event + 1);
+    default boolean knownRight(int stepContextId, int eventId) {
+        return BitSet.valueOf(rightEvents(stepContextId)).get(eventId + 1);
     }
 
     /// Returns true if [#direct] is supported.
@@ -140,7 +141,7 @@ public interface Monitor {
 
     /// Returns a monitor of the same claims, for one worker whose states have temporary ids in
     /// some slots. It shares its goals and counters with this monitor.
-    default Monitor direct(SlotValues values) {
+    default Monitor direct(SlotValues slotValues) {
         throw new IllegalStateException("this monitor requires interned values");
     }
 
@@ -150,24 +151,24 @@ public interface Monitor {
     }
 
     /// Returns the queries of each claim of a kind, in the order of the model's claims.
-    default List<List<ClaimQuery>> queries(ClaimQuery.Kind kind) {
+    default List<List<ClaimQuery>> queries(ClaimQuery.Kind claimKind) {
         throw new IllegalStateException("this monitor does not support symbolic search");
     }
 
     /// Caches that the event satisfies all step claims in this context.
-    default void right(int context, int event) {}
+    default void right(int stepContextId, int eventId) {}
 
     /// Returns the goals that a new state satisfies, as a bit set indexed like [#goalNames].
     /// Goals reached earlier may be omitted.
-    long goals(Arrival state);
+    long goals(Arrival newState);
 
     List<String> goalNames();
 
     /// Returns true if a state satisfies a goal, even one that was reached earlier.
     ///
-    /// @param goal the goal's index in [#goalNames]
-    default boolean meets(int goal, Arrival state) {
-        return (goals(state) >>> goal & 1) != 0;
+    /// @param goalIndex the goal's index in [#goalNames]
+    default boolean meets(int goalIndex, Arrival newState) {
+        return (goals(newState) >>> goalIndex & 1) != 0;
     }
 
     /// Returns true if traces to goals are the main result, and should be simplified.
@@ -194,19 +195,19 @@ public interface Monitor {
 
     /// Returns the claim instantiated with the values that violate it.
     ///
-    /// @param claim the result of [#violation] or [#stepViolation]
-    /// @param before the state before the last step; null for an initial state
-    Claim failure(int claim, int @Nullable [] before, int[] after);
+    /// @param claimIndex the result of [#violation] or [#stepViolation]
+    /// @param stateBefore the state before the last step; null for an initial state
+    Claim failure(int claimIndex, int @Nullable [] stateBefore, int[] stateAfter);
 
     /// Returns the specification's behaviour along these states, if the violated claim is a
     /// refinement.
-    default Optional<AbstractRun> specificationRun(int claim, List<int[]> states) {
-        return beside(claim, states);
+    default Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates) {
+        return beside(claimIndex, traceStates);
     }
 
-    /// @deprecated call [#specificationRun]. [DefaultMonitor] implements this method.
+    /// @deprecated call [#specificationTrace]. [DefaultMonitor] implements this method.
     @Deprecated
-    Optional<AbstractRun> beside(int claim, List<int[]> states);
+    Optional<AbstractRun> beside(int claimIndex, List<int[]> traceStates);
 
     /// Returns the number of tuples for which each claim was evaluated, by claim index.
     long[] tuples();

@@ -3,8 +3,8 @@ package dev.ironwright.explorer.search;
 import dev.ironwright.explorer.partialorder.TransitionSelector;
 import dev.ironwright.explorer.rows.Bundle;
 import dev.ironwright.explorer.rows.Moves;
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -15,53 +15,57 @@ import java.util.function.Supplier;
 
 /// A search worker that applies partial-order reduction. Pruned transitions are still counted
 /// and checked against step invariants.
-public final class PartialOrderWorker extends Worker {
+public final class PartialOrderWorker extends SearchWorker {
 
-    private final TransitionSelector selector;
-    private boolean prunes;
+    private final TransitionSelector transitionSelector;
+    private boolean isPruningCurrentState;
 
     public PartialOrderWorker(
-            TransitionSelector selector,
-            Tables tables,
-            Monitor monitor,
-            VisitedSet visited,
-            Findings findings,
-            boolean deadlock) {
-        super(tables, monitor, visited, findings, deadlock);
-        useWholeChannels();
-        this.selector = selector;
+            TransitionSelector transitionSelector,
+            Tables transitionTables,
+            Monitor claimMonitor,
+            VisitedSet visitedStates,
+            SearchFindings findings,
+            boolean checksDeadlock) {
+        super(transitionTables, claimMonitor, visitedStates, findings, checksDeadlock);
+        lookUpByChannelContent();
+        this.transitionSelector = transitionSelector;
         assumeUncheckedParents();
     }
 
     @Override
     public PackedLayout expand(
-            Supplier<@Nullable Chunk> level,
+            Supplier<@Nullable StateChunk> chunkSupplier,
             Frontier.Writer writer,
             BooleanSupplier shouldContinue) {
-        selector.refresh();
-        return super.expand(level, writer, shouldContinue);
+        transitionSelector.refreshSnapshot();
+        return super.expand(chunkSupplier, writer, shouldContinue);
     }
 
     @Override
     protected void beforeExpansion(int[] state) {
-        prunes = selector.choose(state);
+        isPruningCurrentState = transitionSelector.selectStubbornSet(state);
     }
 
     @Override
-    protected long successor(int parent, Moves moves, int move, long fingerprint) {
-        var rows = (Bundle) moves;
-        var row = rows.rowAt(move);
-        int transition = rows.transition(move);
-        return prunes && !selector.takes(row, transition)
-                ? fingerprint
-                : fingerprint + selector.change(parents[parent], row, transition);
+    protected long successorKeyOf(
+            int parentIndex, Moves transitionGroup, int indexInGroup, long parentFingerprint) {
+        var cachedTransitions = (Bundle) transitionGroup;
+        var transitionRow = cachedTransitions.rowAt(indexInGroup);
+        int transitionIndex = cachedTransitions.transition(indexInGroup);
+        return isPruningCurrentState
+                        && !transitionSelector.isSelected(transitionRow, transitionIndex)
+                ? parentFingerprint
+                : parentFingerprint
+                        + transitionSelector.fingerprintDelta(
+                                parentStates[parentIndex], transitionRow, transitionIndex);
     }
 
     /// Stores an empty sleep set, because sleep sets assume that no other transitions are
     /// pruned.
     @Override
-    protected long store(int candidate) {
-        var _ = selector.removeDeadPackets(next);
-        return add(candidate, 0, next.state());
+    protected long storeSuccessor(int candidateIndex) {
+        var _ = transitionSelector.removeDeadPackets(successor);
+        return addToNextLevel(candidateIndex, 0, successor.state());
     }
 }

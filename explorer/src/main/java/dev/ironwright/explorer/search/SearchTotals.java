@@ -2,7 +2,7 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
-import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.direct.ActionOutcomeCounters;
 
 import java.util.List;
 
@@ -12,13 +12,13 @@ public interface SearchTotals {
     Coverage coverage();
 
     /// Returns the counters of the actions that were evaluated without the transition tables.
-    default List<ActionCounts> direct() {
+    default List<ActionOutcomeCounters> uncachedActionCounters() {
         return List.of();
     }
 
     /// Returns the number of states that are blocked only by the clock bound.
-    long stopped();
+    long clockBlockedStateCount();
 
     /// Returns the number of states pruned by the constraint with this index in the model.
-    Edge.LeftOut leftOut(int constraint);
+    Edge.LeftOut statesPrunedBy(int constraintIndex);
 }

@@ -15,39 +15,40 @@ import dev.ironwright.protocols.PairAction;
 /// reached, at the same depth (Godefroid, LNCS 1032).
 public final class SleepSets {
 
-    private final Tables tables;
+    private final Tables transitionTables;
 
-    public SleepSets(Tables tables) {
-        this.tables = tables;
+    public SleepSets(Tables transitionTables) {
+        this.transitionTables = transitionTables;
     }
 
     /// Returns true if hosts interact only through packets. Shared variables, fault budgets and
     /// bounded channels make the steps of different hosts dependent.
-    public boolean possible() {
-        return tables.optimizations().enabled()
-                && !tables.hasShared()
-                && !tables.hasGhost()
-                && !tables.hasEnvironment()
-                && Capacity.of(tables.instance().setup()).isEmpty()
-                && tables.instance().actions().stream()
-                        .noneMatch(bound -> bound.action() instanceof PairAction<?, ?>);
+    public boolean isApplicable() {
+        return transitionTables.optimizations().enabled()
+                && !transitionTables.hasShared()
+                && !transitionTables.hasGhost()
+                && !transitionTables.hasEnvironment()
+                && Capacity.of(transitionTables.instance().setup()).isEmpty()
+                && transitionTables.instance().actions().stream()
+                        .noneMatch(boundAction -> boundAction.action() instanceof PairAction<?, ?>);
     }
 
     /// Returns the sleep set of a state: a bit set of the hosts whose steps can be skipped.
     ///
-    /// @param row the row of the transition that reached the state
-    public long asleep(Row row, Arrival state) {
-        if (row.host < 1 || row.host >= Long.SIZE || row.inbox) {
+    /// @param transitionRow the row of the transition that reached the state
+    public long sleepSetOf(Row transitionRow, Arrival successor) {
+        if (transitionRow.host < 1 || transitionRow.host >= Long.SIZE || transitionRow.inbox) {
             return 0;
         }
-        long hosts = (1L << row.host) - 1;
-        for (int i = 0; i < state.changes(); i++) {
-            int slot = state.changed(i);
-            if (slot >= tables.firstChannelSlot()) {
-                int to = tables.channelAt(slot).to();
-                hosts &= to < row.host ? ~(1L << to) : -1L;
+        long sleepingHostBits = (1L << transitionRow.host) - 1;
+        for (int i = 0; i < successor.changes(); i++) {
+            int changedSlot = successor.changed(i);
+            if (changedSlot >= transitionTables.firstChannelSlot()) {
+                int receiverIndex = transitionTables.channelAt(changedSlot).to();
+                sleepingHostBits &=
+                        receiverIndex < transitionRow.host ? ~(1L << receiverIndex) : -1L;
             }
         }
-        return hosts;
+        return sleepingHostBits;
     }
 }

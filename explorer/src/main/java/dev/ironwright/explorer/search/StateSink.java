@@ -4,7 +4,7 @@ package dev.ironwright.explorer.search;
 public interface StateSink {
 
     /// Returns true on the first visit to a state. Depth-limited searches can revisit states.
-    default boolean isFirst(long fingerprint) {
+    default boolean isFirstVisit(long fingerprint) {
         return true;
     }
 
@@ -13,7 +13,7 @@ public interface StateSink {
 
     /// Records the predecessor of the most recently added state.
     ///
-    /// @param from the predecessor's number
-    /// @param ordinal the index of the transition among those of the predecessor
-    void reachedFrom(long from, int ordinal);
+    /// @param predecessorNumber the predecessor's number
+    /// @param transitionIndex the index of the transition among those of the predecessor
+    void recordPredecessor(long predecessorNumber, int transitionIndex);
 }

@@ -14,65 +14,72 @@ import java.util.Optional;
 ///
 /// Claims are evaluated on the successor before it is canonicalized, because incremental
 /// evaluation relies on it differing from its predecessor only by one step.
-public final class SymmetryWorker extends Worker {
+public final class SymmetryWorker extends SearchWorker {
 
-    private final Classes classes;
+    private final SymmetryClassKeys symmetryKeys;
 
     public SymmetryWorker(
-            Classes classes,
-            Tables tables,
-            Monitor monitor,
-            VisitedSet visited,
-            Findings findings,
-            boolean deadlock) {
-        super(tables, monitor, visited, findings, deadlock);
-        this.classes = classes;
+            SymmetryClassKeys symmetryKeys,
+            Tables transitionTables,
+            Monitor claimMonitor,
+            VisitedSet visitedStates,
+            SearchFindings findings,
+            boolean checksDeadlock) {
+        super(transitionTables, claimMonitor, visitedStates, findings, checksDeadlock);
+        this.symmetryKeys = symmetryKeys;
         assumeUncheckedParents();
     }
 
     /// Computes the visited-set key of a state's symmetry class. Not thread-safe.
     ///
-    /// @param view provides collision-free keys; if empty, fingerprints are used
-    public record Classes(CanonicalStates canonical, Optional<StateTree.View> view) {
+    /// @param exactTreeView provides collision-free keys; if empty, fingerprints are used
+    public record SymmetryClassKeys(
+            CanonicalStates canonicalizer, Optional<StateTree.Cursor> exactTreeView) {
 
-        public static Classes of(Symmetry symmetry, Optional<StateTree> tree) {
-            return new Classes(symmetry.canonical(), tree.map(StateTree::view));
+        public static SymmetryClassKeys of(Symmetry symmetry, Optional<StateTree> exactStateTree) {
+            return new SymmetryClassKeys(
+                    symmetry.canonical(), exactStateTree.map(StateTree::newCursor));
         }
 
         /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
-        long currentKey(int[] representative, long savedKey, Tables tables) {
-            return view.isEmpty() ? savedKey : exactKey(representative, tables);
+        long currentKey(int[] canonicalState, long savedKey, Tables transitionTables) {
+            return exactTreeView.isEmpty() ? savedKey : exactKey(canonicalState, transitionTables);
         }
 
-        private long exactKey(int[] representative, Tables tables) {
-            view.orElseThrow().begin(representative, tables.slots());
-            return view.orElseThrow().word();
+        private long exactKey(int[] canonicalState, Tables transitionTables) {
+            exactTreeView.orElseThrow().loadState(canonicalState, transitionTables.slots());
+            return exactTreeView.orElseThrow().stateKey();
         }
 
         /// May allocate slots, because a permutation can map a channel to one that has not been
         /// used yet.
-        long key(int[] state, Tables tables) {
-            long fingerprint = canonical.find(state);
-            return view.isEmpty() ? fingerprint : exactKey(canonical.state(), tables);
+        long symmetryClassKey(int[] state, Tables transitionTables) {
+            long fingerprint = canonicalizer.find(state);
+            return exactTreeView.isEmpty()
+                    ? fingerprint
+                    : exactKey(canonicalizer.state(), transitionTables);
         }
     }
 
     @Override
-    protected long currentKey(int parent, long savedKey) {
-        return classes.currentKey(parents[parent], savedKey, tables);
+    protected long currentStateKey(int parentIndex, long savedKey) {
+        return symmetryKeys.currentKey(parentStates[parentIndex], savedKey, transitionTables);
     }
 
     @Override
-    protected long successor(int parent, Moves moves, int move, long parentKey) {
-        tables.apply(parents[parent], moves, move, next);
-        return next.changes() == 0 ? parentKey : classes.key(next.state(), tables);
+    protected long successorKeyOf(
+            int parentIndex, Moves transitionGroup, int indexInGroup, long parentKey) {
+        transitionTables.apply(parentStates[parentIndex], transitionGroup, indexInGroup, successor);
+        return successor.changes() == 0
+                ? parentKey
+                : symmetryKeys.symmetryClassKey(successor.state(), transitionTables);
     }
 
     /// Stores an empty sleep set, because canonicalization renames the hosts.
     @Override
-    protected long store(int candidate) {
-        var canonical = classes.canonical;
-        var _ = canonical.find(next.state());
-        return add(candidate, 0, canonical.state());
+    protected long storeSuccessor(int candidateIndex) {
+        var canonicalizer = symmetryKeys.canonicalizer;
+        var _ = canonicalizer.find(successor.state());
+        return addToNextLevel(candidateIndex, 0, canonicalizer.state());
     }
 }

@@ -18,36 +18,36 @@ import java.util.stream.IntStream;
 /// thread is then abandoned; see [Watchdog].
 public final class WorkerPool implements AutoCloseable {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final Plan plan;
-    private final ExecutorService threads;
+    private final ExecutorService executor;
     private final Runnable onTermination;
 
     /// The number of unfinished tasks, plus one until the pool is closed.
-    private final AtomicInteger unfinishedCount = new AtomicInteger(1);
+    private final AtomicInteger unfinishedTaskCount = new AtomicInteger(1);
 
     /// @param onTermination runs once the pool is closed and all tasks have finished; never
     ///   runs if a step hangs
-    public WorkerPool(Tables tables, Plan plan, Runnable onTermination) {
-        this.tables = tables;
+    public WorkerPool(Tables transitionTables, Plan plan, Runnable onTermination) {
+        this.transitionTables = transitionTables;
         this.plan = plan;
         this.onTermination = onTermination;
-        threads =
+        executor =
                 Executors.newFixedThreadPool(
                         plan.workers(),
                         Thread.ofPlatform().daemon().name("explorer-", 0).factory());
     }
 
-    public <T> CompletableFuture<T> start(Callable<T> task) {
+    public <T> CompletableFuture<T> submit(Callable<T> task) {
         var resultFuture = new CompletableFuture<T>();
-        unfinishedCount.incrementAndGet();
-        threads.execute(() -> {
+        unfinishedTaskCount.incrementAndGet();
+        executor.execute(() -> {
             try {
                 resultFuture.complete(task.call());
             } catch (Throwable thrown) {
                 resultFuture.completeExceptionally(thrown);
             } finally {
-                taskFinished();
+                onTaskFinished();
             }
         });
         return resultFuture;
@@ -56,8 +56,8 @@ public final class WorkerPool implements AutoCloseable {
     /// Runs all tasks and returns their results in order.
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
-    public <T> List<T> all(List<Callable<T>> tasks) {
-        return awaitAll(tasks.stream().map(this::start).toList(), () -> {});
+    public <T> List<T> runAll(List<Callable<T>> tasks) {
+        return awaitAll(tasks.stream().map(this::submit).toList(), () -> {});
     }
 
     /// Waits until all tasks have ended, even if one fails, and returns their results in order.
@@ -69,40 +69,40 @@ public final class WorkerPool implements AutoCloseable {
     }
 
     /// Runs a task on the calling thread, which must belong to this pool, and on all others.
-    public void share(Runnable task) {
+    public void runOnAllThreads(Runnable task) {
         var backgroundTasks =
                 IntStream.range(1, plan.workers())
-                        .mapToObj(_ -> start(Executors.callable(task)))
+                        .mapToObj(_ -> submit(Executors.callable(task)))
                         .toList();
         try {
             task.run();
         } finally {
-            backgroundTasks.forEach(other -> await(other, () -> {}));
+            backgroundTasks.forEach(backgroundTask -> await(backgroundTask, () -> {}));
         }
     }
 
-    private void taskFinished() {
-        if (unfinishedCount.decrementAndGet() == 0) {
+    private void onTaskFinished() {
+        if (unfinishedTaskCount.decrementAndGet() == 0) {
             onTermination.run();
         }
     }
 
     /// Runs a task on one of the threads and waits for it.
-    public <T> T call(Callable<T> task, Runnable tick) {
-        return await(start(task), tick);
+    public <T> T callAndWait(Callable<T> task, Runnable periodicCallback) {
+        return await(submit(task), periodicCallback);
     }
 
     /// Runs a task without a result on one of the threads and waits for it.
-    public void run(Runnable task, Runnable tick) {
-        var _ = call(Executors.callable(task), tick);
+    public void runAndWait(Runnable task, Runnable periodicCallback) {
+        var _ = callAndWait(Executors.callable(task), periodicCallback);
     }
 
-    /// Waits for a task, calling `tick` every 100 ms.
+    /// Waits for a task, calling `periodicCallback` every 100 ms.
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
-    public <T> T await(CompletableFuture<T> task, Runnable tick) {
+    public <T> T await(CompletableFuture<T> task, Runnable periodicCallback) {
         try {
-            var _ = Watchdog.await(task, () -> poll(tick));
+            var _ = Watchdog.await(task, () -> pollForHang(periodicCallback));
             return Watchdog.resultOf(task);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -113,18 +113,18 @@ public final class WorkerPool implements AutoCloseable {
     /// Runs the periodic task and checks for hung model code. Always returns true.
     ///
     /// @throws MistakeException if a step of the model exceeds the step timeout
-    private boolean poll(Runnable tick) {
-        tick.run();
-        var hang = tables.hanging(plan.stepTime().toNanos());
-        if (hang.isPresent()) {
-            throw new MistakeException(hang.get());
+    private boolean pollForHang(Runnable periodicCallback) {
+        periodicCallback.run();
+        var hangError = transitionTables.hanging(plan.stepTime().toNanos());
+        if (hangError.isPresent()) {
+            throw new MistakeException(hangError.get());
         }
         return true;
     }
 
     @Override
     public void close() {
-        threads.shutdown();
-        taskFinished();
+        executor.shutdown();
+        onTaskFinished();
     }
 }

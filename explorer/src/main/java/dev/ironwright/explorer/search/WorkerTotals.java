@@ -4,7 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
-import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.direct.ActionOutcomeCounters;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Component;
 
@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Sums the coverage and pruning counters of the worker threads in one process.
-public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
+public record WorkerTotals(
+        Tables transitionTables, Monitor claimMonitor, List<SearchWorker> workers)
         implements SearchTotals {
 
     @Override
@@ -24,101 +25,129 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
     }
 
     @Override
-    public long stopped() {
-        return workers.stream().mapToLong(worker -> worker.counts().stopped()).sum();
+    public long clockBlockedStateCount() {
+        return workers.stream()
+                .mapToLong(worker -> worker.coverageCounters().clockBlockedStateCount())
+                .sum();
     }
 
     /// A resumed search may prune the same states again, so the larger count is reported as a
     /// lower bound.
     @Override
-    public Edge.LeftOut leftOut(int constraint) {
-        long current = workers.stream().mapToLong(w -> w.counts().leftOut(constraint)).sum();
-        var first = workers.getFirst().counts();
-        long before = first.leftOutBefore(constraint);
-        var name = tables.instance().model().claims().get(constraint).name();
+    public Edge.LeftOut statesPrunedBy(int constraintIndex) {
+        long prunedSinceResume =
+                workers.stream()
+                        .mapToLong(w -> w.coverageCounters().prunedStateCount(constraintIndex))
+                        .sum();
+        var firstWorkerCounters = workers.getFirst().coverageCounters();
+        long prunedBeforeResume = firstWorkerCounters.prunedCountBeforeResume(constraintIndex);
+        var constraintName =
+                transitionTables.instance().model().claims().get(constraintIndex).name();
         return new Edge.LeftOut(
-                name, Math.max(current, before), first.evaluatedTuples().isPresent());
+                constraintName,
+                Math.max(prunedSinceResume, prunedBeforeResume),
+                firstWorkerCounters.savedClaimEvaluations().isPresent());
     }
 
     @Override
-    public List<ActionCounts> direct() {
+    public List<ActionOutcomeCounters> uncachedActionCounters() {
         return workers.stream()
-                .flatMap(worker -> worker.counts().direct().stream())
-                .filter(counts -> counts.evaluations() > 0)
+                .flatMap(worker -> worker.coverageCounters().uncachedActionCounters().stream())
+                .filter(actionCounters -> actionCounters.evaluationCount() > 0)
                 .toList();
     }
 
     private List<Coverage.ActionCoverage> actionCoverage() {
-        workers.forEach(worker -> worker.counts().flushBundles());
-        var types = tables.instance().model().actions();
-        var actions = tables.instance().actions();
-        var enabled = new long[types.size()];
-        var skipCounts = new ArrayList<Map<String, Long>>();
-        types.forEach(_ -> skipCounts.add(new TreeMap<>()));
-        for (int id = 0; id < tables.rowCount(); id++) {
-            var rowUse = tables.useOfRow(id);
-            int rowId = id;
-            long visits = workers.stream().mapToLong(w -> w.counts().visits(rowId)).sum();
-            rowUse.enabled().forEach(action -> enabled[action] += visits);
-            for (int i = 0; i < rowUse.skipped().length(); i += 2) {
-                int action = rowUse.skipped().get(i);
-                skipCounts
-                        .get(types.indexOf(actions.get(action).type()))
-                        .merge(tables.reason(rowUse.skipped().get(i + 1)), visits, Long::sum);
+        workers.forEach(worker -> worker.coverageCounters().flushGroupCounts());
+        var actionTypes = transitionTables.instance().model().actions();
+        var boundActions = transitionTables.instance().actions();
+        var enabledCountByAction = new long[actionTypes.size()];
+        var skipCountsByAction = new ArrayList<Map<String, Long>>();
+        actionTypes.forEach(_ -> skipCountsByAction.add(new TreeMap<>()));
+        for (int rowIndex = 0; rowIndex < transitionTables.rowCount(); rowIndex++) {
+            var rowCoverage = transitionTables.useOfRow(rowIndex);
+            int transitionRowId = rowIndex;
+            long visitCount =
+                    workers.stream()
+                            .mapToLong(w -> w.coverageCounters().rowVisitCount(transitionRowId))
+                            .sum();
+            rowCoverage.enabled().forEach(actionId -> enabledCountByAction[actionId] += visitCount);
+            for (int i = 0; i < rowCoverage.skipped().length(); i += 2) {
+                int actionId = rowCoverage.skipped().get(i);
+                skipCountsByAction
+                        .get(actionTypes.indexOf(boundActions.get(actionId).type()))
+                        .merge(
+                                transitionTables.reason(rowCoverage.skipped().get(i + 1)),
+                                visitCount,
+                                Long::sum);
             }
         }
-        for (var counts : direct()) {
-            enabled[counts.type()] += counts.transitions();
-            counts.skips()
-                    .forEach((reason, times) ->
-                            skipCounts.get(counts.type()).merge(reason, times, Long::sum));
+        for (var actionCounters : uncachedActionCounters()) {
+            enabledCountByAction[actionCounters.actionTypeIndex()] +=
+                    actionCounters.transitionCount();
+            actionCounters
+                    .skipCountsByReason()
+                    .forEach((skipReason, skipCount) ->
+                            skipCountsByAction
+                                    .get(actionCounters.actionTypeIndex())
+                                    .merge(skipReason, skipCount, Long::sum));
         }
         var coverage = new ArrayList<Coverage.ActionCoverage>();
-        for (int action = 0; action < types.size(); action++) {
-            int actionIndex = action;
+        for (int actionId = 0; actionId < actionTypes.size(); actionId++) {
+            int actionIndex = actionId;
             long newStateCount =
-                    workers.stream().mapToLong(w -> w.counts().fresh(actionIndex)).sum();
+                    workers.stream()
+                            .mapToLong(w -> w.coverageCounters().newStateCount(actionIndex))
+                            .sum();
             coverage.add(
                     new Coverage.ActionCoverage(
-                            types.get(action).name(),
-                            enabled[action],
+                            actionTypes.get(actionId).name(),
+                            enabledCountByAction[actionId],
                             newStateCount,
-                            skipCounts.get(action)));
+                            skipCountsByAction.get(actionId)));
         }
         return coverage;
     }
 
     private List<Coverage.ClaimCoverage> claimCoverage() {
-        var claims = tables.instance().model().claims();
-        var evaluationCounts = evaluatedTuples();
-        var premises = monitor.premises();
+        var claims = transitionTables.instance().model().claims();
+        var evaluationCounts = evaluationsByClaim();
+        var premiseCountsByClaim = claimMonitor.premises();
         // Checkpoints do not store premise counts.
-        boolean neverResumed = workers.getFirst().counts().evaluatedTuples().isEmpty();
+        boolean neverResumed =
+                workers.getFirst().coverageCounters().savedClaimEvaluations().isEmpty();
         var coverage = new ArrayList<Coverage.ClaimCoverage>();
-        for (int claim = 0; claim < claims.size(); claim++) {
+        for (int claimIndex = 0; claimIndex < claims.size(); claimIndex++) {
             coverage.add(
                     new Coverage.ClaimCoverage(
-                            claims.get(claim).name(),
-                            evaluationCounts.get(claim),
-                            neverResumed ? premises.get(claim) : Map.of(),
-                            claims.get(claim).components().stream().anyMatch(this::hidesCopies)));
+                            claims.get(claimIndex).name(),
+                            evaluationCounts.get(claimIndex),
+                            neverResumed ? premiseCountsByClaim.get(claimIndex) : Map.of(),
+                            claims.get(claimIndex).components().stream()
+                                    .anyMatch(this::hidesPacketCopies)));
         }
         return coverage;
     }
 
-    private boolean hidesCopies(Component component) {
-        return component instanceof Component.AllPackets(var message)
-                && Arrays.stream(tables.channels()).anyMatch(it -> it.hadCopies(message));
+    private boolean hidesPacketCopies(Component component) {
+        return component instanceof Component.AllPackets(var messageType)
+                && Arrays.stream(transitionTables.channels())
+                        .anyMatch(it -> it.hadCopies(messageType));
     }
 
     /// Returns the number of tuples evaluated for each claim. After a resume this is a lower
     /// bound, because some tuples are evaluated again.
-    public ImmutableLongArray evaluatedTuples() {
-        var current = monitor.tuples();
-        var before = workers.getFirst().counts().evaluatedTuples().orElse(ImmutableLongArray.of());
-        for (int claim = 0; claim < before.length(); claim++) {
-            current[claim] = Math.max(current[claim], before.get(claim));
+    public ImmutableLongArray evaluationsByClaim() {
+        var currentCounts = claimMonitor.tuples();
+        var savedCounts =
+                workers.getFirst()
+                        .coverageCounters()
+                        .savedClaimEvaluations()
+                        .orElse(ImmutableLongArray.of());
+        for (int claimIndex = 0; claimIndex < savedCounts.length(); claimIndex++) {
+            currentCounts[claimIndex] =
+                    Math.max(currentCounts[claimIndex], savedCounts.get(claimIndex));
         }
-        return ImmutableLongArray.copyOf(current);
+        return ImmutableLongArray.copyOf(currentCounts);
     }
 }

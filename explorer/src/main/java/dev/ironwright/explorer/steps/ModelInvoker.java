@@ -25,22 +25,22 @@ import java.util.stream.Stream;
 /// errors ([Mistake]).
 public final class ModelInvoker {
 
-    private final Class<?> model;
-    private final Labels labels;
-    private final StepRunner runner;
+    private final Class<?> modelClass;
+    private final Labels actionLabels;
+    private final StepRunner stepRunner;
     private final boolean hasStepConstraints;
     private final Watchdog watchdog = new Watchdog();
 
     public ModelInvoker(Instance instance) {
-        model = instance.model().type();
-        labels = new Labels(instance.bounds().getClass());
-        runner = new StepRunner(instance);
+        modelClass = instance.model().type();
+        actionLabels = new Labels(instance.bounds().getClass());
+        stepRunner = new StepRunner(instance);
         hasStepConstraints = !instance.model().limits().isEmpty();
     }
 
     /// Returns the watch of the current thread.
     public Watch watch() {
-        return watchdog.watch();
+        return watchdog.currentThreadWatch();
     }
 
     /// Runs work that calls model code, on any threads. As soon as the condition is true, each
@@ -63,8 +63,8 @@ public final class ModelInvoker {
     /// @throws MistakeException if the step throws or returns null
     public Outcome<?> invoke(
             Action<?> action, Object state, Object actionInput, Local localContext) {
-        var watch = watch();
-        watch.enter(new Watch.StepCall(false, action, state, localContext));
+        var callWatch = watch();
+        callWatch.enter(new Watch.StepCall(false, action, state, localContext));
         try {
             return Objects.requireNonNull(
                     StepRunner.evaluate(action, state, actionInput, localContext),
@@ -74,7 +74,7 @@ public final class ModelInvoker {
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             throw new MistakeException(stepError(action, site(action, state, localContext), e), e);
         } finally {
-            watch.leave();
+            callWatch.leave();
         }
     }
 
@@ -86,39 +86,40 @@ public final class ModelInvoker {
             Local localContext,
             Outcome<?> outcome) {
         return hasStepConstraints
-                ? applyStepConstraints(runner, action, state, actionInput, localContext, outcome)
+                ? applyStepConstraints(
+                        stepRunner, action, state, actionInput, localContext, outcome)
                 : outcome;
     }
 
     /// Applies only the step constraints of the given runner to the result of an action.
     public Outcome<?> applyStepConstraints(
-            StepRunner constraints,
+            StepRunner constraintRunner,
             Action<?> action,
             Object state,
             Object actionInput,
             Local localContext,
             Outcome<?> outcome) {
-        var watch = watch();
-        watch.enter(new Watch.StepCall(true, action, state, localContext));
-        return run(
-                watch,
+        var callWatch = watch();
+        callWatch.enter(new Watch.StepCall(true, action, state, localContext));
+        return runWatched(
+                callWatch,
                 () ->
-                        constraints.applyStepConstraints(
+                        constraintRunner.applyStepConstraints(
                                 action, state, actionInput, localContext, outcome),
                 thrown -> stepError(action, site(action, state, localContext), thrown));
     }
 
     /// Runs model code other than a step, with the same timeout.
     ///
-    /// @param toMistake converts an exception into a model error
+    /// @param toModelError converts an exception into a model error
     public <T> T invoke(
-            Class<?> type,
-            String method,
-            Supplier<T> code,
-            Function<Throwable, Mistake> toMistake) {
-        var watch = watch();
-        watch.enter(type, method);
-        return run(watch, code, toMistake);
+            Class<?> declaringClass,
+            String methodName,
+            Supplier<T> modelCode,
+            Function<Throwable, Mistake> toModelError) {
+        var callWatch = watch();
+        callWatch.enter(declaringClass, methodName);
+        return runWatched(callWatch, modelCode, toModelError);
     }
 
     /// @deprecated use [#invoke(Action, Object, Object, Local)]
@@ -132,11 +133,11 @@ public final class ModelInvoker {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
-            Class<?> type,
-            String method,
-            Supplier<T> code,
-            Function<Throwable, Mistake> toMistake) {
-        return invoke(type, method, code, toMistake);
+            Class<?> declaringClass,
+            String methodName,
+            Supplier<T> modelCode,
+            Function<Throwable, Mistake> toModelError) {
+        return invoke(declaringClass, methodName, modelCode, toModelError);
     }
 
     /// @deprecated use [#applyStepConstraints]
@@ -151,27 +152,27 @@ public final class ModelInvoker {
         return applyStepConstraints(action, state, actionInput, localContext, outcome);
     }
 
-    private static <T> T run(
-            Watch watch, Supplier<T> code, Function<Throwable, Mistake> toMistake) {
+    private static <T> T runWatched(
+            Watch callWatch, Supplier<T> modelCode, Function<Throwable, Mistake> toModelError) {
         try {
-            return code.get();
+            return modelCode.get();
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(toMistake.apply(e), e);
+            throw new MistakeException(toModelError.apply(e), e);
         } finally {
-            watch.leave();
+            callWatch.leave();
         }
     }
 
     /// Returns true if the ghost variables observe the step.
     public boolean sees(Ghost<?> ghost, Step.Taken step) {
-        return observe(ghost, "sees", step, () -> ghost.sees(toHostStep(step)));
+        return invokeGhostMethod(ghost, "sees", step, () -> ghost.sees(toHostStep(step)));
     }
 
     /// Returns the ghost variables after a step.
     public Object observe(Ghost<?> ghost, Step.Taken step) {
-        return observe(
+        return invokeGhostMethod(
                 ghost,
                 "after",
                 step,
@@ -184,20 +185,21 @@ public final class ModelInvoker {
         return new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
     }
 
-    private <T> T observe(Ghost<?> ghost, String method, Step.Taken step, Supplier<T> code) {
+    private <T> T invokeGhostMethod(
+            Ghost<?> ghost, String methodName, Step.Taken step, Supplier<T> modelCode) {
         return invoke(
                 ghost.getClass(),
-                method,
-                code,
+                methodName,
+                modelCode,
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.CLAIM_THREW,
-                                Mistake.Site.of(ghost.getClass(), method),
+                                Mistake.Site.of(ghost.getClass(), methodName),
                                 "the ghost variables threw %s on the step %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
-                                                labels.of(step.action()),
-                                                StepMistakes.detail(thrown)),
+                                                actionLabels.of(step.action()),
+                                                StepErrors.messageSuffix(thrown)),
                                 UsualCause.of(
                                         thrown,
                                         "Return `this` for steps that the ghost"
@@ -207,16 +209,16 @@ public final class ModelInvoker {
     /// Returns the error for an exception from an action, located at the innermost stack frame
     /// that belongs to the model.
     private Mistake stepError(Action<?> action, Mistake.Site errorSite, Throwable thrown) {
-        int line = 0;
-        var type = errorSite.type();
+        int lineNumber = 0;
+        var className = errorSite.type();
         for (var frame : thrown.getStackTrace()) {
-            if (frame.getClassName().startsWith(model.getName())) {
-                line = frame.getLineNumber();
-                type = frame.getClassName();
+            if (frame.getClassName().startsWith(modelClass.getName())) {
+                lineNumber = frame.getLineNumber();
+                className = frame.getClassName();
                 break;
             }
         }
-        var usualCause =
+        var remedy =
                 thrown instanceof StackOverflowError
                         ? "Check for infinite recursion."
                         : UsualCause.of(
@@ -226,31 +228,35 @@ public final class ModelInvoker {
         return new Mistake(
                 Mistake.Kind.STEP_THREW,
                 new Mistake.Site(
-                        type, errorSite.member(), line, errorSite.action(), errorSite.state()),
+                        className,
+                        errorSite.member(),
+                        lineNumber,
+                        errorSite.action(),
+                        errorSite.state()),
                 "a step threw %s in the action %s%s"
                         .formatted(
                                 thrown.getClass().getSimpleName(),
-                                labels.of(action),
-                                StepMistakes.detail(thrown)),
-                usualCause);
+                                actionLabels.of(action),
+                                StepErrors.messageSuffix(thrown)),
+                remedy);
     }
 
     /// Converts an exception from model code other than a step or claim, such as `equals`,
     /// into a model error. Returns empty if no model code is in the stack trace.
     public Optional<Mistake> stray(Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .flatMap(each -> Arrays.stream(each.getStackTrace()))
-                .filter(frame -> packageOf(frame).equals(model.getPackageName()))
+                .flatMap(cause -> Arrays.stream(cause.getStackTrace()))
+                .filter(frame -> packageOf(frame).equals(modelClass.getPackageName()))
                 .findFirst()
-                .map(frame -> stray(thrown, frame));
+                .map(frame -> errorOutsideStep(thrown, frame));
     }
 
     private static String packageOf(StackTraceElement frame) {
-        var name = frame.getClassName();
-        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        var className = frame.getClassName();
+        return className.substring(0, Math.max(0, className.lastIndexOf('.')));
     }
 
-    private static Mistake stray(Throwable thrown, StackTraceElement frame) {
+    private static Mistake errorOutsideStep(Throwable thrown, StackTraceElement frame) {
         return new Mistake(
                 Mistake.Kind.STEP_THREW,
                 new Mistake.Site(
@@ -263,57 +269,64 @@ public final class ModelInvoker {
                         .formatted(
                                 thrown.getClass().getSimpleName(),
                                 frame.getMethodName(),
-                                StepMistakes.detail(thrown)),
+                                StepErrors.messageSuffix(thrown)),
                 UsualCause.of(
                         thrown, "Make the method handle every value that the model can reach."));
     }
 
     /// Returns the site of an error in a step of this action.
     public Mistake.Site site(Action<?> action, Object state, Local localContext) {
-        var actor =
+        var actorName =
                 ActionType.isOfNoHost(action.getClass())
                         ? "shared"
                         : localContext.self().toString();
-        return site(action, state, actor);
+        return site(action, state, actorName);
     }
 
     /// Returns the site of an error in a step of this action on the named host.
-    public Mistake.Site site(Action<?> action, Object state, String host) {
+    public Mistake.Site site(Action<?> action, Object state, String hostName) {
         return new Mistake.Site(
                 action.getClass().getName(),
                 "step",
                 0,
-                Optional.of(labels.of(action)),
-                Optional.of(host + " = " + state));
+                Optional.of(actionLabels.of(action)),
+                Optional.of(hostName + " = " + state));
     }
 
     /// Returns an error for a call that has been running for longer than the given time, if
     /// any.
-    public Optional<Mistake> hanging(long nanos) {
-        return watchdog.hangingCall(nanos).map(call -> hangError(call, nanos));
+    public Optional<Mistake> hanging(long timeoutNanos) {
+        return watchdog.hangingCall(timeoutNanos).map(call -> hangError(call, timeoutNanos));
     }
 
-    private Mistake hangError(Watch.Call call, long nanos) {
+    private Mistake hangError(Watch.ModelCall call, long timeoutNanos) {
         return switch (call) {
-            case Watch.StepCall(boolean constraints, var action, var state, var localContext) ->
+            case Watch.StepCall(
+                            boolean isStepConstraint,
+                            var action,
+                            var state,
+                            var localContext) ->
                     hangError(
-                            constraints ? "a step constraint" : "a step",
+                            isStepConstraint ? "a step constraint" : "a step",
                             site(action, state, localContext),
-                            nanos);
-            case Watch.MethodCall(var type, var method) ->
+                            timeoutNanos);
+            case Watch.MethodCall(var declaringClass, var methodName) ->
                     hangError(
-                            "code in " + type.getSimpleName(),
-                            Mistake.Site.of(type, method),
-                            nanos);
-            case Watch.SiteCall(var site) -> hangError("model code", site.get(), nanos);
+                            "code in " + declaringClass.getSimpleName(),
+                            Mistake.Site.of(declaringClass, methodName),
+                            timeoutNanos);
+            case Watch.LazySiteCall(var errorSite) ->
+                    hangError("model code", errorSite.get(), timeoutNanos);
         };
     }
 
-    private static Mistake hangError(String subject, Mistake.Site site, long nanos) {
+    private static Mistake hangError(
+            String codeDescription, Mistake.Site errorSite, long timeoutNanos) {
         return new Mistake(
                 Mistake.Kind.STEP_HANGS,
-                site,
-                "%s did not return within %d s".formatted(subject, nanos / 1_000_000_000),
+                errorSite,
+                "%s did not return within %d s"
+                        .formatted(codeDescription, timeoutNanos / 1_000_000_000),
                 "Check for an infinite loop or a blocking call.");
     }
 }

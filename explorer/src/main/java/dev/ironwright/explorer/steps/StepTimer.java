@@ -14,9 +14,9 @@ final class StepTimer {
 
     /// The most that one interval between polls can count. A longer gap means that the whole
     /// process was stopped.
-    private static final long MAX_POLL_INTERVAL = 1_000_000_000;
+    private static final long MAX_POLL_INTERVAL_NANOS = 1_000_000_000;
 
-    private final LongSupplier nanoTime;
+    private final LongSupplier nanoClock;
     private final Predicate<Thread> isSuspended;
     private @Nullable Object currentCall;
     private long lastPollNanos;
@@ -27,33 +27,33 @@ final class StepTimer {
     }
 
     /// @param isSuspended tests whether a debugger has suspended a thread
-    StepTimer(LongSupplier nanoTime, Predicate<Thread> isSuspended) {
-        this.nanoTime = nanoTime;
+    StepTimer(LongSupplier nanoClock, Predicate<Thread> isSuspended) {
+        this.nanoClock = nanoClock;
         this.isSuspended = isSuspended;
     }
 
     private static boolean isSuspended(Thread thread) {
-        var info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
-        return info != null && info.isSuspended();
+        var threadInfo = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+        return threadInfo != null && threadInfo.isSuspended();
     }
 
-    /// Polls the timer, and returns true if the call has been running for at least `nanos`.
+    /// Polls the timer, and returns true if the call has been running for at least `timeoutNanos`.
     ///
-    /// @param call identifies the current call; a different object restarts the timer
+    /// @param callIdentity identifies the current call; a different object restarts the timer
     /// @param thread the thread that executes the call
     @SuppressWarnings("ReferenceEquality") // Two separate calls can be equal.
-    synchronized boolean hasExceeded(Object call, Thread thread, long nanos) {
-        long now = nanoTime.getAsLong();
-        if (call == currentCall) {
-            elapsedNanos += Math.min(now - lastPollNanos, MAX_POLL_INTERVAL);
+    synchronized boolean hasExceededTimeout(Object callIdentity, Thread thread, long timeoutNanos) {
+        long nowNanos = nanoClock.getAsLong();
+        if (callIdentity == currentCall) {
+            elapsedNanos += Math.min(nowNanos - lastPollNanos, MAX_POLL_INTERVAL_NANOS);
         } else {
-            currentCall = call;
+            currentCall = callIdentity;
             elapsedNanos = 0;
         }
-        lastPollNanos = now;
-        if (elapsedNanos >= nanos && isSuspended.test(thread)) {
+        lastPollNanos = nowNanos;
+        if (elapsedNanos >= timeoutNanos && isSuspended.test(thread)) {
             elapsedNanos = 0;
         }
-        return elapsedNanos >= nanos;
+        return elapsedNanos >= timeoutNanos;
     }
 }

@@ -15,25 +15,25 @@ import java.util.function.Supplier;
 public final class Watch {
 
     /// A call into model code that is in progress.
-    sealed interface Call {}
+    sealed interface ModelCall {}
 
     /// A call of an action, or of the step constraints on its result.
-    record StepCall(boolean constraints, Action<?> action, Object state, Local at)
-            implements Call {}
+    record StepCall(boolean isStepConstraint, Action<?> action, Object state, Local localContext)
+            implements ModelCall {}
 
     /// A call of a method of a claim or of other model code.
-    record MethodCall(Class<?> type, String method) implements Call {}
+    record MethodCall(Class<?> declaringClass, String methodName) implements ModelCall {}
 
     /// A call whose site the caller computes if it hangs.
-    record SiteCall(Supplier<Mistake.Site> site) implements Call {}
+    record LazySiteCall(Supplier<Mistake.Site> siteSupplier) implements ModelCall {}
 
-    private static final int MIDDLE = 32;
+    private static final int PADDED_CALL_INDEX = 32;
 
     private final Thread thread = Thread.currentThread();
 
     /// Only the middle element is used, so that threads do not write to the same cache line.
-    private final AtomicReferenceArray<@Nullable Call> runningCalls =
-            new AtomicReferenceArray<>(2 * MIDDLE);
+    private final AtomicReferenceArray<@Nullable ModelCall> runningCalls =
+            new AtomicReferenceArray<>(2 * PADDED_CALL_INDEX);
 
     private final StepTimer timer = new StepTimer();
 
@@ -44,18 +44,18 @@ public final class Watch {
     }
 
     /// Records that a method of a claim or of other model code starts.
-    public void enter(Class<?> type, String method) {
-        enter(new MethodCall(type, method));
+    public void enter(Class<?> declaringClass, String methodName) {
+        enter(new MethodCall(declaringClass, methodName));
     }
 
-    void enter(Call call) {
+    void enter(ModelCall call) {
         watchdog.abortIfRequested();
-        runningCalls.setRelease(MIDDLE, call);
+        runningCalls.setRelease(PADDED_CALL_INDEX, call);
     }
 
     /// Records that the call has ended.
     public void leave() {
-        runningCalls.setRelease(MIDDLE, null);
+        runningCalls.setRelease(PADDED_CALL_INDEX, null);
     }
 
     Thread thread() {
@@ -63,8 +63,8 @@ public final class Watch {
     }
 
     /// Returns the call that has been running for longer than this, if any.
-    Optional<Call> hanging(long nanos) {
-        return Optional.ofNullable(runningCalls.get(MIDDLE))
-                .filter(it -> timer.hasExceeded(it, thread, nanos));
+    Optional<ModelCall> hangingCall(long timeoutNanos) {
+        return Optional.ofNullable(runningCalls.get(PADDED_CALL_INDEX))
+                .filter(it -> timer.hasExceededTimeout(it, thread, timeoutNanos));
     }
 }

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /// are abandoned when they hang.
 public final class Watchdog {
 
-    private static final long POLL_MILLIS = 100;
+    private static final long POLL_INTERVAL_MILLIS = 100;
 
     private static final long GRACE_NANOS = 1_000_000_000;
 
-    private volatile Watch[] watches = {};
+    private volatile Watch[] threadWatches = {};
     private volatile @Nullable BooleanSupplier shouldAbort;
 
     /// Returns a condition that is false for the next second, and then equals the given one. This
@@ -60,8 +60,8 @@ public final class Watchdog {
 
     /// Returns the watch of the current thread.
     @SuppressWarnings("ReferenceEquality")
-    Watch watch() {
-        for (var watch : watches) {
+    Watch currentThreadWatch() {
+        for (var watch : threadWatches) {
             if (watch.thread() == Thread.currentThread()) {
                 return watch;
             }
@@ -71,34 +71,38 @@ public final class Watchdog {
 
     private synchronized Watch newWatch() {
         var watch = new Watch(this);
-        var liveWatches = Stream.of(watches).filter(each -> each.thread().isAlive());
-        watches = Stream.concat(liveWatches, Stream.of(watch)).toArray(Watch[]::new);
+        var liveWatches =
+                Stream.of(threadWatches).filter(existingWatch -> existingWatch.thread().isAlive());
+        threadWatches = Stream.concat(liveWatches, Stream.of(watch)).toArray(Watch[]::new);
         return watch;
     }
 
-    /// Runs model code on the current thread, so that [#hangingSite] can report it.
-    public <T> T run(Supplier<Mistake.Site> site, Supplier<T> code) {
-        var watch = watch();
-        watch.enter(new Watch.SiteCall(site));
+    /// Runs model code on the current thread, so that [#hangingCallSite] can report it.
+    public <T> T runWatched(Supplier<Mistake.Site> siteSupplier, Supplier<T> modelCode) {
+        var watch = currentThreadWatch();
+        watch.enter(new Watch.LazySiteCall(siteSupplier));
         try {
-            return code.get();
+            return modelCode.get();
         } finally {
             watch.leave();
         }
     }
 
-    /// Returns the site of a call of [#run] that has exceeded the timeout, if any.
-    public Optional<Mistake.Site> hangingSite(Duration timeout) {
-        return hangingCall(timeout.toNanos()).map(call -> ((Watch.SiteCall) call).site().get());
+    /// Returns the site of a call of [#runWatched] that has exceeded the timeout, if any.
+    public Optional<Mistake.Site> hangingCallSite(Duration timeout) {
+        return hangingCall(timeout.toNanos())
+                .map(call -> ((Watch.LazySiteCall) call).siteSupplier().get());
     }
 
     /// Returns a call that has been running for longer than the given time, if any.
-    Optional<Watch.Call> hangingCall(long nanos) {
-        return Stream.of(watches).flatMap(watch -> watch.hanging(nanos).stream()).findFirst();
+    Optional<Watch.ModelCall> hangingCall(long timeoutNanos) {
+        return Stream.of(threadWatches)
+                .flatMap(watch -> watch.hangingCall(timeoutNanos).stream())
+                .findFirst();
     }
 
     /// Starts a task on a new daemon thread.
-    public static <T> Future<T> start(String threadName, Callable<T> task) {
+    public static <T> Future<T> startDaemon(String threadName, Callable<T> task) {
         var future = new FutureTask<>(task);
         Thread.ofPlatform().daemon().name(threadName).start(future);
         return future;
@@ -113,9 +117,10 @@ public final class Watchdog {
         var future = new FutureTask<>(task);
         var thread = Thread.ofPlatform().daemon().name(threadName).start(future);
         var timer = new StepTimer();
-        BooleanSupplier inTime = () -> !timer.hasExceeded(future, thread, timeout.toNanos());
-        var _ = inTime.getAsBoolean(); // Starts the timer.
-        return await(future, inTime) ? Optional.of(future.get()) : Optional.empty();
+        BooleanSupplier isWithinTimeout =
+                () -> !timer.hasExceededTimeout(future, thread, timeout.toNanos());
+        var _ = isWithinTimeout.getAsBoolean(); // Starts the timer.
+        return await(future, isWithinTimeout) ? Optional.of(future.get()) : Optional.empty();
     }
 
     /// Waits until a task ends, normally or with an exception.
@@ -126,7 +131,7 @@ public final class Watchdog {
             throws InterruptedException {
         while (true) {
             try {
-                task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                task.get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
                 return true;
             } catch (ExecutionException _) {
                 return true;

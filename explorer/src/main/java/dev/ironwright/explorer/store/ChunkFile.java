@@ -18,18 +18,18 @@ final class ChunkFile implements AutoCloseable {
 
     private final Path path;
     private final FileChannel channel;
-    private final AtomicLong end;
-    private final boolean inMemory;
+    private final AtomicLong endOffset;
+    private final boolean isRamBacked;
 
-    private ChunkFile(Path path, FileChannel channel, long end) {
-        inMemory = SpillFolder.isMemory(path);
+    private ChunkFile(Path path, FileChannel channel, long endOffset) {
+        isRamBacked = SpillFolder.isRamBacked(path);
         this.path = path;
         this.channel = channel;
-        this.end = new AtomicLong(end);
+        this.endOffset = new AtomicLong(endOffset);
     }
 
     /// Creates a file that is deleted when it is closed or the process exits.
-    static ChunkFile temporary() {
+    static ChunkFile createTemporary() {
         try {
             var path = Files.createTempFile(SpillFolder.find(), "ironwright-", ".states");
             return new ChunkFile(
@@ -46,8 +46,8 @@ final class ChunkFile implements AutoCloseable {
         }
     }
 
-    /// Opens a persistent file and truncates it to `end` bytes.
-    static ChunkFile persistent(Path path, long end) {
+    /// Opens a persistent file and truncates it to `endOffset` bytes.
+    static ChunkFile openPersistent(Path path, long endOffset) {
         try {
             var channel =
                     FileChannel.open(
@@ -55,26 +55,26 @@ final class ChunkFile implements AutoCloseable {
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE,
                             StandardOpenOption.CREATE);
-            if (channel.size() < end) {
+            if (channel.size() < endOffset) {
                 channel.close();
-                throw new DamageException(
+                throw new CorruptStateDataException(
                         "the state file %s is truncated to %d of %d bytes"
-                                .formatted(path, Files.size(path), end));
+                                .formatted(path, Files.size(path), endOffset));
             }
-            channel.truncate(end);
-            return new ChunkFile(path, channel, end);
+            channel.truncate(endOffset);
+            return new ChunkFile(path, channel, endOffset);
         } catch (IOException e) {
             throw new DiskException("cannot open the state file " + path, e);
         }
     }
 
     /// Appends a record and returns its offset.
-    long append(ByteBuffer bytes) {
-        long offset = end.getAndAdd(bytes.remaining());
+    long append(ByteBuffer recordBytes) {
+        long offset = endOffset.getAndAdd(recordBytes.remaining());
         try {
-            long position = offset;
-            while (bytes.hasRemaining()) {
-                position += channel.write(bytes, position);
+            long writePosition = offset;
+            while (recordBytes.hasRemaining()) {
+                writePosition += channel.write(recordBytes, writePosition);
             }
             return offset;
         } catch (IOException e) {
@@ -83,15 +83,16 @@ final class ChunkFile implements AutoCloseable {
     }
 
     /// Reads the record at the given offset.
-    ChunkRecord read(long offset) {
+    ChunkRecord readRecord(long offset) {
         var header = readFully(offset, ChunkRecord.HEADER_BYTES);
-        int bytes = ChunkRecord.bodyBytes(header);
-        if (bytes < 0 || bytes > end.get() - offset - ChunkRecord.HEADER_BYTES) {
-            throw new DamageException("invalid record header in " + describeLocation(offset));
+        int bodyLength = ChunkRecord.bodyBytes(header);
+        if (bodyLength < 0 || bodyLength > endOffset.get() - offset - ChunkRecord.HEADER_BYTES) {
+            throw new CorruptStateDataException(
+                    "invalid record header in " + describeLocation(offset));
         }
-        return ChunkRecord.verified(
+        return ChunkRecord.decodeAndVerify(
                 header,
-                readFully(offset + ChunkRecord.HEADER_BYTES, bytes),
+                readFully(offset + ChunkRecord.HEADER_BYTES, bodyLength),
                 describeLocation(offset));
     }
 
@@ -99,12 +100,13 @@ final class ChunkFile implements AutoCloseable {
         return "%s at byte %d".formatted(path, offset);
     }
 
-    private ByteBuffer readFully(long offset, int length) {
-        var bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    private ByteBuffer readFully(long offset, int byteCount) {
+        var bytes = ByteBuffer.allocate(byteCount).order(ByteOrder.LITTLE_ENDIAN);
         try {
             while (bytes.hasRemaining()) {
                 if (channel.read(bytes, offset + bytes.position()) < 0) {
-                    throw new DamageException("unexpected end of " + describeLocation(offset));
+                    throw new CorruptStateDataException(
+                            "unexpected end of " + describeLocation(offset));
                 }
             }
         } catch (IOException e) {
@@ -115,24 +117,24 @@ final class ChunkFile implements AutoCloseable {
     }
 
     /// Reads every record in the order written.
-    void forEach(Visitor visitor, Consumer<Long> progress) {
+    void forEachRecord(RecordVisitor visitor, Consumer<Long> bytesReadListener) {
         long offset = 0;
-        while (offset < end.get()) {
-            var chunkRecord = read(offset);
+        while (offset < endOffset.get()) {
+            var chunkRecord = readRecord(offset);
             visitor.visit(offset, chunkRecord);
             offset += ChunkRecord.HEADER_BYTES + chunkRecord.body().capacity();
-            progress.accept(offset);
+            bytesReadListener.accept(offset);
         }
     }
 
     /// A callback that receives each record of the file and its offset.
     @FunctionalInterface
-    interface Visitor {
+    interface RecordVisitor {
         void visit(long offset, ChunkRecord chunkRecord);
     }
 
     /// Syncs the file to disk.
-    void force() {
+    void syncToDisk() {
         try {
             channel.force(false);
         } catch (IOException e) {
@@ -141,13 +143,13 @@ final class ChunkFile implements AutoCloseable {
     }
 
     /// Returns true if the file is on a RAM-backed file system.
-    boolean inMemory() {
-        return inMemory;
+    boolean isRamBacked() {
+        return isRamBacked;
     }
 
     /// Returns the number of bytes written.
-    long bytes() {
-        return end.get();
+    long sizeInBytes() {
+        return endOffset.get();
     }
 
     @Override

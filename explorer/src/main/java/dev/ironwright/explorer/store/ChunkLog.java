@@ -18,67 +18,70 @@ import java.util.function.Consumer;
 /// needed, and these may spill too.
 public final class ChunkLog implements AutoCloseable {
 
-    private static final long NOT_WRITTEN = -1;
+    private static final long NO_FILE_OFFSET = -1;
 
     /// The number of arrays of expanded chunks that are kept for new ones.
-    private static final int MAX_BUFFERS = 16;
+    private static final int MAX_RECYCLED_BUFFERS = 16;
 
-    private final boolean persistent;
-    private final long memoryBudget;
+    private final boolean isPersistent;
+    private final long memoryBudgetBytes;
     private @Nullable ChunkFile file;
-    private @Nullable Chunk[] chunks = new Chunk[64];
-    private long[] @Nullable [] predecessors = new long[64][];
-    private long[] offsets = new long[64];
-    private final Map<Integer, ChunkValues> valuesOfSpilled = new ConcurrentHashMap<>();
-    private final Deque<long[]> buffers = new ArrayDeque<>();
-    private int count;
-    private long heldBytes;
+    private @Nullable StateChunk[] inMemoryChunks = new StateChunk[64];
+    private long[] @Nullable [] predecessorsByChunk = new long[64][];
+    private long[] fileOffsetByChunk = new long[64];
+    private final Map<Integer, UninternedChunkValues> valuesOfSpilledChunks =
+            new ConcurrentHashMap<>();
+    private final Deque<long[]> recycledBuffers = new ArrayDeque<>();
+    private int chunkCount;
+    private long inMemoryBytes;
 
-    private ChunkLog(@Nullable ChunkFile file, long memoryBudget) {
+    private ChunkLog(@Nullable ChunkFile file, long memoryBudgetBytes) {
         this.file = file;
-        this.memoryBudget = memoryBudget;
-        persistent = file != null;
-        Arrays.fill(offsets, NOT_WRITTEN);
+        this.memoryBudgetBytes = memoryBudgetBytes;
+        isPersistent = file != null;
+        Arrays.fill(fileOffsetByChunk, NO_FILE_OFFSET);
     }
 
     /// Creates a log that is discarded when closed.
     ///
-    /// @param memoryBudget the memory budget in bytes, beyond which chunks spill to a
+    /// @param memoryBudgetBytes the memory budget in bytes, beyond which chunks spill to a
     ///   temporary file
-    public static ChunkLog temporary(long memoryBudget) {
-        return new ChunkLog(null, memoryBudget);
+    public static ChunkLog createTemporary(long memoryBudgetBytes) {
+        return new ChunkLog(null, memoryBudgetBytes);
     }
 
     /// Opens a log that writes every chunk to disk.
     ///
-    /// @param end the length to which the file is truncated
-    /// @param count the number of chunks allocated at that length
-    public static ChunkLog persistent(Path file, long end, int count, long memoryBudget) {
-        var log = new ChunkLog(ChunkFile.persistent(file, end), memoryBudget);
-        log.count = count;
+    /// @param endOffset the length to which the file is truncated
+    /// @param chunkCount the number of chunks allocated at that length
+    public static ChunkLog openPersistent(
+            Path file, long endOffset, int chunkCount, long memoryBudgetBytes) {
+        var log = new ChunkLog(ChunkFile.openPersistent(file, endOffset), memoryBudgetBytes);
+        log.chunkCount = chunkCount;
         log.ensureCapacity();
         return log;
     }
 
     /// Reads all chunks of a reopened log, and rebuilds the offset index.
     ///
-    /// @param progress receives the number of bytes read
-    public void readAll(Consumer<Chunk> reader, Consumer<Long> progress) {
+    /// @param bytesReadListener receives the number of bytes read
+    public void readAllChunks(
+            Consumer<StateChunk> chunkConsumer, Consumer<Long> bytesReadListener) {
         requireFile()
-                .forEach(
-                        (offset, record) -> {
-                            if (record.number() < 0
-                                    || record.number() >= count
-                                    || !record.hasStates()) {
-                                throw new DamageException(
+                .forEachRecord(
+                        (fileOffset, chunkRecord) -> {
+                            if (chunkRecord.chunkNumber() < 0
+                                    || chunkRecord.chunkNumber() >= chunkCount
+                                    || !chunkRecord.hasStates()) {
+                                throw new CorruptStateDataException(
                                         ("the state file contains an invalid chunk"
                                                         + " (number %d of %d)")
-                                                .formatted(record.number(), count));
+                                                .formatted(chunkRecord.chunkNumber(), chunkCount));
                             }
-                            offsets[record.number()] = offset;
-                            reader.accept(record.chunk());
+                            fileOffsetByChunk[chunkRecord.chunkNumber()] = fileOffset;
+                            chunkConsumer.accept(chunkRecord.decodeChunk());
                         },
-                        progress);
+                        bytesReadListener);
     }
 
     private ChunkFile requireFile() {
@@ -89,173 +92,177 @@ public final class ChunkLog implements AutoCloseable {
     }
 
     /// Allocates the next chunk.
-    public synchronized Chunk begin(PackedLayout layout) {
-        int number = count++;
+    public synchronized StateChunk allocateChunk(PackedLayout layout) {
+        int chunkNumber = chunkCount++;
         ensureCapacity();
-        return buffers.isEmpty()
-                ? new Chunk(number, layout)
-                : new Chunk(number, layout, buffers.pop());
+        return recycledBuffers.isEmpty()
+                ? new StateChunk(chunkNumber, layout)
+                : new StateChunk(chunkNumber, layout, recycledBuffers.pop());
     }
 
     /// Reuses the memory of a chunk that was taken and whose states are no longer needed.
-    public synchronized void recycle(Chunk chunk) {
-        if (buffers.size() < MAX_BUFFERS) {
-            buffers.push(chunk.packed());
+    public synchronized void recycle(StateChunk chunk) {
+        if (recycledBuffers.size() < MAX_RECYCLED_BUFFERS) {
+            recycledBuffers.push(chunk.packedStates());
         }
     }
 
     private void ensureCapacity() {
-        int length = offsets.length;
-        if (count > length) {
-            int capacity = Math.max(2 * length, count);
-            chunks = Arrays.copyOf(chunks, capacity);
-            predecessors = Arrays.copyOf(predecessors, capacity);
-            offsets = Arrays.copyOf(offsets, capacity);
-            Arrays.fill(offsets, length, capacity, NOT_WRITTEN);
+        int oldCapacity = fileOffsetByChunk.length;
+        if (chunkCount > oldCapacity) {
+            int newCapacity = Math.max(2 * oldCapacity, chunkCount);
+            inMemoryChunks = Arrays.copyOf(inMemoryChunks, newCapacity);
+            predecessorsByChunk = Arrays.copyOf(predecessorsByChunk, newCapacity);
+            fileOffsetByChunk = Arrays.copyOf(fileOffsetByChunk, newCapacity);
+            Arrays.fill(fileOffsetByChunk, oldCapacity, newCapacity, NO_FILE_OFFSET);
         }
     }
 
     /// Stores a completed chunk.
     ///
     /// @throws DiskException if it cannot be written
-    public void seal(Chunk chunk) {
+    public void storeCompletedChunk(StateChunk chunk) {
         if (chunk.size() == 0) {
             return;
         }
-        boolean inMemory = tryKeepInMemory(chunk);
-        var values = chunk.values();
-        if (!inMemory && values != null) {
-            valuesOfSpilled.put(chunk.number(), values);
+        boolean isKeptInMemory = tryKeepInMemory(chunk);
+        var uninternedValues = chunk.uninternedValues();
+        if (!isKeptInMemory && uninternedValues != null) {
+            valuesOfSpilledChunks.put(chunk.chunkNumber(), uninternedValues);
         }
-        if (persistent || !inMemory) {
-            long offset = fileForWriting().append(ChunkRecord.of(chunk));
-            recordOffset(chunk.number(), offset);
+        if (isPersistent || !isKeptInMemory) {
+            long fileOffset = fileForWriting().append(ChunkRecord.encode(chunk));
+            recordOffset(chunk.chunkNumber(), fileOffset);
         }
     }
 
-    private synchronized boolean tryKeepInMemory(Chunk chunk) {
-        if (heldBytes + chunk.bytes() > memoryBudget) {
+    private synchronized boolean tryKeepInMemory(StateChunk chunk) {
+        if (inMemoryBytes + chunk.heapBytes() > memoryBudgetBytes) {
             return false;
         }
-        chunks[chunk.number()] = chunk;
-        heldBytes += chunk.bytes();
+        inMemoryChunks[chunk.chunkNumber()] = chunk;
+        inMemoryBytes += chunk.heapBytes();
         return true;
     }
 
     private synchronized ChunkFile fileForWriting() {
         if (file == null) {
-            file = ChunkFile.temporary();
+            file = ChunkFile.createTemporary();
         }
         return file;
     }
 
-    private synchronized void recordOffset(int number, long offset) {
-        offsets[number] = offset;
+    private synchronized void recordOffset(int chunkNumber, long fileOffset) {
+        fileOffsetByChunk[chunkNumber] = fileOffset;
     }
 
     /// Takes a chunk for expansion. Returns null if it is empty.
-    public @Nullable Chunk take(int number) {
-        var chunk = removeFromMemory(number);
+    public @Nullable StateChunk takeForExpansion(int chunkNumber) {
+        var chunk = removeFromMemory(chunkNumber);
         if (chunk == null) {
-            long offset = offsetOf(number);
-            if (offset == NOT_WRITTEN) {
+            long fileOffset = fileOffsetOf(chunkNumber);
+            if (fileOffset == NO_FILE_OFFSET) {
                 return null;
             }
-            var spilledChunk = requireFile().read(offset).chunk();
-            spilledChunk.attach(valuesOfSpilled.remove(number));
+            var spilledChunk = requireFile().readRecord(fileOffset).decodeChunk();
+            spilledChunk.restoreValues(valuesOfSpilledChunks.remove(chunkNumber));
             return spilledChunk;
         }
-        if (offsetOf(number) == NOT_WRITTEN) {
+        if (fileOffsetOf(chunkNumber) == NO_FILE_OFFSET) {
             storePredecessors(
-                    number,
-                    chunk.size() == chunk.predecessors().length
-                            ? chunk.predecessors()
-                            : Arrays.copyOf(chunk.predecessors(), chunk.size()));
+                    chunkNumber,
+                    chunk.size() == chunk.encodedPredecessors().length
+                            ? chunk.encodedPredecessors()
+                            : Arrays.copyOf(chunk.encodedPredecessors(), chunk.size()));
         }
         return chunk;
     }
 
-    private synchronized @Nullable Chunk removeFromMemory(int number) {
-        var chunk = chunks[number];
+    private synchronized @Nullable StateChunk removeFromMemory(int chunkNumber) {
+        var chunk = inMemoryChunks[chunkNumber];
         if (chunk != null) {
-            chunks[number] = null;
-            heldBytes -= chunk.bytes();
+            inMemoryChunks[chunkNumber] = null;
+            inMemoryBytes -= chunk.heapBytes();
         }
         return chunk;
     }
 
-    private synchronized long offsetOf(int number) {
-        return offsets[number];
+    private synchronized long fileOffsetOf(int chunkNumber) {
+        return fileOffsetByChunk[chunkNumber];
     }
 
     /// Stores the predecessor links of a block of states. They stay in memory unless that
     /// would use more than half of the memory budget, in which case they go to disk. The other
     /// half is reserved for unexpanded states.
-    private void storePredecessors(int number, long[] links) {
-        if (tryKeepPredecessorsInMemory(number, links)) {
+    private void storePredecessors(int chunkNumber, long[] encodedPredecessors) {
+        if (tryKeepPredecessorsInMemory(chunkNumber, encodedPredecessors)) {
             return;
         }
-        recordOffset(number, fileForWriting().append(ChunkRecord.ofPredecessors(number, links)));
+        recordOffset(
+                chunkNumber,
+                fileForWriting()
+                        .append(ChunkRecord.encodePredecessors(chunkNumber, encodedPredecessors)));
     }
 
-    private synchronized boolean tryKeepPredecessorsInMemory(int number, long[] links) {
-        long bytes = (long) Long.BYTES * links.length;
-        if (heldBytes + bytes > memoryBudget / 2) {
+    private synchronized boolean tryKeepPredecessorsInMemory(
+            int chunkNumber, long[] encodedPredecessors) {
+        long sizeInBytes = (long) Long.BYTES * encodedPredecessors.length;
+        if (inMemoryBytes + sizeInBytes > memoryBudgetBytes / 2) {
             return false;
         }
-        predecessors[number] = links;
-        heldBytes += bytes;
+        predecessorsByChunk[chunkNumber] = encodedPredecessors;
+        inMemoryBytes += sizeInBytes;
         return true;
     }
 
-    /// Returns the [Predecessor] link of the state with this number.
+    /// Returns the [PredecessorLink] link of the state with this number.
     ///
     /// @throws DamageException if the file is corrupt
-    public long predecessor(long state) {
-        int number = (int) (state / Chunk.CAPACITY);
-        int index = (int) (state % Chunk.CAPACITY);
+    public long encodedPredecessorOf(long stateNumber) {
+        int chunkNumber = (int) (stateNumber / StateChunk.MAX_STATES);
+        int indexInChunk = (int) (stateNumber % StateChunk.MAX_STATES);
         synchronized (this) {
-            var cachedPredecessors = predecessors[number];
+            var cachedPredecessors = predecessorsByChunk[chunkNumber];
             if (cachedPredecessors != null) {
-                return cachedPredecessors[index];
+                return cachedPredecessors[indexInChunk];
             }
-            var chunk = chunks[number];
+            var chunk = inMemoryChunks[chunkNumber];
             if (chunk != null) {
-                return chunk.predecessor(index);
+                return chunk.encodedPredecessorOf(indexInChunk);
             }
         }
-        var record = requireFile().read(offsetOf(number));
-        if (record.number() != number) {
-            throw new DamageException(
+        var chunkRecord = requireFile().readRecord(fileOffsetOf(chunkNumber));
+        if (chunkRecord.chunkNumber() != chunkNumber) {
+            throw new CorruptStateDataException(
                     "expected chunk %d in the state file, but found chunk %d"
-                            .formatted(number, record.number()));
+                            .formatted(chunkNumber, chunkRecord.chunkNumber()));
         }
-        return record.predecessors()[index];
+        return chunkRecord.decodePredecessors()[indexInChunk];
     }
 
     /// Returns the number of allocated chunks.
-    public synchronized int chunks() {
-        return count;
+    public synchronized int chunkCount() {
+        return chunkCount;
     }
 
     /// The bytes of memory that chunks take.
     public synchronized long memoryBytes() {
-        return heldBytes + 20L * offsets.length;
+        return inMemoryBytes + 20L * fileOffsetByChunk.length;
     }
 
     /// Returns the file's size if it is on a RAM-backed file system, otherwise 0.
-    public synchronized long fileInMemoryBytes() {
-        return file == null || !file.inMemory() ? 0 : file.bytes();
+    public synchronized long ramBackedFileBytes() {
+        return file == null || !file.isRamBacked() ? 0 : file.sizeInBytes();
     }
 
     /// The bytes of the file.
     public synchronized long diskBytes() {
-        return file == null ? 0 : file.bytes();
+        return file == null ? 0 : file.sizeInBytes();
     }
 
     /// Syncs the log to disk.
-    public void force() {
-        requireFile().force();
+    public void syncToDisk() {
+        requireFile().syncToDisk();
     }
 
     @Override

@@ -5,57 +5,59 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// The on-disk form of a [Chunk] of states: a header with a checksum, the bit layout, the
+/// The on-disk form of a [StateChunk] of states: a header with a checksum, the bit layout, the
 /// states and their predecessor links. A record may also contain only the links.
 ///
-/// @param number the chunk's index in the state log
-/// @param size the number of states
+/// @param chunkNumber the chunk's index in the state log
+/// @param stateCount the number of states
 /// @param fieldCount the number of field widths in the layout; 0 if only links are stored
 /// @param body the bytes after the header
-record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
+record ChunkRecord(int chunkNumber, int stateCount, int fieldCount, ByteBuffer body) {
 
     /// The bytes before the body.
     static final int HEADER_BYTES = 24;
 
-    private static final int MAGIC = 0x31435749;
+    private static final int MAGIC_NUMBER = 0x31435749;
     private static final int CHECKSUM_OFFSET = 20;
 
     /// Encodes a complete chunk.
-    static ByteBuffer of(Chunk chunk) {
+    static ByteBuffer encode(StateChunk chunk) {
         var layout = chunk.layout();
         int fieldCount = layout.slotCount() + 1;
-        int wordCount = chunk.size() * chunk.stride();
-        var bytes =
+        int wordCount = chunk.size() * chunk.wordsPerState();
+        var recordBuffer =
                 allocateWithHeader(
-                        chunk.number(),
+                        chunk.chunkNumber(),
                         chunk.size(),
                         fieldCount,
                         widthTableBytes(fieldCount) + 8 * wordCount);
-        for (int field = 0; field < fieldCount; field++) {
-            bytes.put((byte) layout.width(field));
+        for (int fieldIndex = 0; fieldIndex < fieldCount; fieldIndex++) {
+            recordBuffer.put((byte) layout.fieldWidth(fieldIndex));
         }
-        bytes.position(HEADER_BYTES + widthTableBytes(fieldCount));
-        putAll(bytes, chunk.packed(), wordCount);
-        putAll(bytes, chunk.predecessors(), chunk.size());
-        return withChecksum(bytes);
+        recordBuffer.position(HEADER_BYTES + widthTableBytes(fieldCount));
+        putWords(recordBuffer, chunk.packedStates(), wordCount);
+        putWords(recordBuffer, chunk.encodedPredecessors(), chunk.size());
+        return withChecksum(recordBuffer);
     }
 
     /// Encodes only the predecessor links of a chunk.
-    static ByteBuffer ofPredecessors(int number, long[] predecessors) {
-        var bytes = allocateWithHeader(number, predecessors.length, 0, 0);
-        putAll(bytes, predecessors, predecessors.length);
-        return withChecksum(bytes);
+    static ByteBuffer encodePredecessors(int chunkNumber, long[] encodedPredecessors) {
+        var recordBuffer = allocateWithHeader(chunkNumber, encodedPredecessors.length, 0, 0);
+        putWords(recordBuffer, encodedPredecessors, encodedPredecessors.length);
+        return withChecksum(recordBuffer);
     }
 
     private static ByteBuffer allocateWithHeader(
-            int number, int size, int fieldCount, int stateBytes) {
-        int body = stateBytes + 8 * size;
-        var bytes = ByteBuffer.allocate(HEADER_BYTES + body).order(ByteOrder.LITTLE_ENDIAN);
-        return bytes.putInt(MAGIC)
-                .putInt(number)
-                .putInt(size)
+            int chunkNumber, int stateCount, int fieldCount, int stateBytes) {
+        int bodyLength = stateBytes + 8 * stateCount;
+        var recordBuffer =
+                ByteBuffer.allocate(HEADER_BYTES + bodyLength).order(ByteOrder.LITTLE_ENDIAN);
+        return recordBuffer
+                .putInt(MAGIC_NUMBER)
+                .putInt(chunkNumber)
+                .putInt(stateCount)
                 .putInt(fieldCount)
-                .putInt(body)
+                .putInt(bodyLength)
                 .putInt(0);
     }
 
@@ -65,16 +67,18 @@ record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
         return fieldCount + 7 & ~7;
     }
 
-    private static void putAll(ByteBuffer bytes, long[] words, int count) {
-        bytes.asLongBuffer().put(words, 0, count);
-        bytes.position(bytes.position() + 8 * count);
+    private static void putWords(ByteBuffer recordBuffer, long[] words, int wordCount) {
+        recordBuffer.asLongBuffer().put(words, 0, wordCount);
+        recordBuffer.position(recordBuffer.position() + 8 * wordCount);
     }
 
-    private static ByteBuffer withChecksum(ByteBuffer bytes) {
-        bytes.flip();
-        return bytes.putInt(
+    private static ByteBuffer withChecksum(ByteBuffer recordBuffer) {
+        recordBuffer.flip();
+        return recordBuffer.putInt(
                 CHECKSUM_OFFSET,
-                checksum(bytes, bytes.slice(HEADER_BYTES, bytes.limit() - HEADER_BYTES)));
+                checksum(
+                        recordBuffer,
+                        recordBuffer.slice(HEADER_BYTES, recordBuffer.limit() - HEADER_BYTES)));
     }
 
     private static int checksum(ByteBuffer header, ByteBuffer body) {
@@ -86,18 +90,21 @@ record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
 
     /// Returns the body length, or -1 if the header is invalid.
     static int bodyBytes(ByteBuffer header) {
-        int size = header.getInt(8);
-        int body = header.getInt(16);
-        boolean sizeIsPlausible = size > 0 && size <= Chunk.CAPACITY && body >= 8 * size;
-        return header.getInt(0) == MAGIC && sizeIsPlausible ? body : -1;
+        int stateCount = header.getInt(8);
+        int bodyLength = header.getInt(16);
+        boolean sizeIsPlausible =
+                stateCount > 0
+                        && stateCount <= StateChunk.MAX_STATES
+                        && bodyLength >= 8 * stateCount;
+        return header.getInt(0) == MAGIC_NUMBER && sizeIsPlausible ? bodyLength : -1;
     }
 
     /// Decodes a record and verifies its checksum.
     ///
-    /// @param location the location for the error message
-    static ChunkRecord verified(ByteBuffer header, ByteBuffer body, String location) {
+    /// @param errorLocation the location for the error message
+    static ChunkRecord decodeAndVerify(ByteBuffer header, ByteBuffer body, String errorLocation) {
         if (header.getInt(CHECKSUM_OFFSET) != checksum(header, body)) {
-            throw new DamageException("checksum mismatch in " + location);
+            throw new CorruptStateDataException("checksum mismatch in " + errorLocation);
         }
         return new ChunkRecord(header.getInt(4), header.getInt(8), header.getInt(12), body);
     }
@@ -107,26 +114,29 @@ record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
         return fieldCount > 0;
     }
 
-    long[] predecessors() {
-        return readWords(body.capacity() - 8 * size, size);
+    long[] decodePredecessors() {
+        return readWords(body.capacity() - 8 * stateCount, stateCount);
     }
 
     /// Decodes the chunk. The record must contain the states.
-    Chunk chunk() {
-        var widths = new int[fieldCount - 1];
-        Arrays.setAll(widths, body::get);
-        var layout = new PackedLayout(widths, body.get(fieldCount - 1));
-        int from = widthTableBytes(fieldCount);
-        return Chunk.of(
-                number,
+    StateChunk decodeChunk() {
+        var slotBitWidths = new int[fieldCount - 1];
+        Arrays.setAll(slotBitWidths, body::get);
+        var layout = new PackedLayout(slotBitWidths, body.get(fieldCount - 1));
+        int byteOffset = widthTableBytes(fieldCount);
+        return StateChunk.ofPackedStates(
+                chunkNumber,
                 layout,
-                predecessors(),
-                readWords(from, body.capacity() / 8 - from / 8 - size));
+                decodePredecessors(),
+                readWords(byteOffset, body.capacity() / 8 - byteOffset / 8 - stateCount));
     }
 
-    private long[] readWords(int from, int count) {
-        var words = new long[count];
-        body.slice(from, 8 * count).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().get(words);
+    private long[] readWords(int byteOffset, int wordCount) {
+        var words = new long[wordCount];
+        body.slice(byteOffset, 8 * wordCount)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asLongBuffer()
+                .get(words);
         return words;
     }
 }

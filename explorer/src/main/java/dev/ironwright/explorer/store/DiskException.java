@@ -11,12 +11,12 @@ public final class DiskException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public DiskException(String problem, IOException cause) {
-        super(message(problem, cause), cause);
+        super(describeFailure(problem, cause), cause);
     }
 
     /// Describes a failed file operation, followed by the remedy.
-    public static String message(String problem, IOException cause) {
-        var reason =
+    public static String describeFailure(String problem, IOException cause) {
+        var reasonSuffix =
                 switch (cause) {
                     case AccessDeniedException _ -> ": permission denied";
                     case NoSuchFileException _ -> " does not exist";
@@ -24,6 +24,6 @@ public final class DiskException extends RuntimeException {
                     default -> "";
                 };
         return "%s: %s%s. Check the path, its permissions and the free disk space."
-                .formatted(problem, cause.getMessage(), reason);
+                .formatted(problem, cause.getMessage(), reasonSuffix);
     }
 }

@@ -6,24 +6,24 @@ import java.util.Arrays;
 /// whether it was new.
 public final class FingerprintBatch {
 
-    private static final int NONE = -1;
+    private static final int END_OF_LIST = -1;
 
     private long[] fingerprints;
-    private boolean[] isNew;
+    private boolean[] isNewByIndex;
     private int size;
 
     /// The heads and links of one list of pending insertions per segment.
-    private final int[] listHeads = new int[FingerprintSet.SEGMENTS];
+    private final int[] pendingHeadBySegment = new int[FingerprintSet.SEGMENT_COUNT];
 
-    private int[] nextIndexes;
+    private int[] nextPendingIndexes;
 
     @SuppressWarnings("UnusedVariable") // keeps the prefetch reads alive
     private long prefetchSink;
 
     public FingerprintBatch(int capacity) {
         fingerprints = new long[capacity];
-        isNew = new boolean[capacity];
-        nextIndexes = new int[capacity];
+        isNewByIndex = new boolean[capacity];
+        nextPendingIndexes = new int[capacity];
     }
 
     public int size() {
@@ -35,56 +35,56 @@ public final class FingerprintBatch {
     }
 
     /// Ensures capacity for `additionalCount` entries, since [#add] does not grow the arrays.
-    public void reserve(int additionalCount) {
+    public void ensureExtraCapacity(int additionalCount) {
         if (size + additionalCount > fingerprints.length) {
-            int length = 2 * (size + additionalCount);
-            fingerprints = Arrays.copyOf(fingerprints, length);
-            isNew = Arrays.copyOf(isNew, length);
-            nextIndexes = Arrays.copyOf(nextIndexes, length);
+            int newCapacity = 2 * (size + additionalCount);
+            fingerprints = Arrays.copyOf(fingerprints, newCapacity);
+            isNewByIndex = Arrays.copyOf(isNewByIndex, newCapacity);
+            nextPendingIndexes = Arrays.copyOf(nextPendingIndexes, newCapacity);
         }
     }
 
     public void add(long fingerprint) {
         fingerprints[size] = fingerprint;
-        isNew[size++] = false;
+        isNewByIndex[size++] = false;
     }
 
-    public long fingerprint(int i) {
-        return fingerprints[i];
+    public long fingerprint(int batchIndex) {
+        return fingerprints[batchIndex];
     }
 
     /// Returns true if [VisitedSet#addAll] found this fingerprint to be new.
-    public boolean isFresh(int i) {
-        return isNew[i];
+    public boolean isNewAt(int batchIndex) {
+        return isNewByIndex[batchIndex];
     }
 
-    void markFresh(int i) {
-        isNew[i] = true;
+    void markNew(int batchIndex) {
+        isNewByIndex[batchIndex] = true;
     }
 
     /// Consumes prefetch reads, so that the JIT compiler cannot eliminate them.
-    void consumePrefetch(long prefetched) {
-        prefetchSink ^= prefetched;
+    void consumePrefetch(long prefetchedBits) {
+        prefetchSink ^= prefetchedBits;
     }
 
     /// Clears the lists of pending insertions.
-    void clearPending() {
-        Arrays.fill(listHeads, NONE);
+    void clearPendingInsertions() {
+        Arrays.fill(pendingHeadBySegment, END_OF_LIST);
     }
 
     /// Prepends an entry to a segment's list.
-    void prepend(int segment, int i) {
-        nextIndexes[i] = listHeads[segment];
-        listHeads[segment] = i;
+    void addPendingInsertion(int segmentIndex, int batchIndex) {
+        nextPendingIndexes[batchIndex] = pendingHeadBySegment[segmentIndex];
+        pendingHeadBySegment[segmentIndex] = batchIndex;
     }
 
     /// Returns the first entry in a segment's list, or -1.
-    int first(int segment) {
-        return listHeads[segment];
+    int firstPendingIndex(int segmentIndex) {
+        return pendingHeadBySegment[segmentIndex];
     }
 
     /// Returns the next entry in the same list, or -1.
-    int nextInList(int i) {
-        return nextIndexes[i];
+    int nextPendingIndex(int batchIndex) {
+        return nextPendingIndexes[batchIndex];
     }
 }

@@ -26,11 +26,12 @@ import java.util.stream.IntStream;
 public final class FingerprintSet implements VisitedSet {
 
     private static final int SEGMENT_BITS = 6;
-    static final int SEGMENTS = 1 << SEGMENT_BITS;
-    private static final long INITIAL_SLOTS = 1 << 9;
+    static final int SEGMENT_COUNT = 1 << SEGMENT_BITS;
+    private static final long INITIAL_SLOTS_PER_SEGMENT = 1 << 9;
 
     /// The slot count at which a segment switches to huge pages.
-    private static final long HUGE_PAGE_SLOTS = ReservedMemory.HUGE_PAGE / JAVA_LONG.byteSize();
+    private static final long HUGE_PAGE_SLOTS =
+            ReservedMemory.HUGE_PAGE_BYTES / JAVA_LONG.byteSize();
 
     /// Segments up to this size (1 GiB in total) are tuned for speed, larger ones for memory.
     private static final long SMALL_SEGMENT_SLOTS = 1 << 21;
@@ -40,7 +41,7 @@ public final class FingerprintSet implements VisitedSet {
     private static final long TINY_SEGMENT_SLOTS = 1 << 16;
 
     /// The maximum number of overflow slots at the end of a segment.
-    private static final long MAX_OVERFLOW = 1 << 9;
+    private static final long MAX_OVERFLOW_SLOTS = 1 << 9;
 
     /// The Fibonacci hashing multiplier: the odd number nearest to 2^64 divided by the golden
     /// ratio.
@@ -49,11 +50,11 @@ public final class FingerprintSet implements VisitedSet {
     /// `HASH_MULTIPLIER * SPREAD_INVERSE` is 1.
     private static final long HASH_MULTIPLIER_INVERSE = 0xF1DE83E19937733DL;
 
-    private static final long EMPTY = 0;
-    private static final VarHandle WORDS = JAVA_LONG.varHandle();
+    private static final long EMPTY_SLOT = 0;
+    private static final VarHandle LONG_ACCESS_HANDLE = JAVA_LONG.varHandle();
 
     /// The reserved address space, enough for 3 * 10^10 fingerprints.
-    private static final long MAX_BYTES = 1L << 38;
+    private static final long MAX_RESERVED_BYTES = 1L << 38;
 
     /// Spans all addresses, which avoids bounds and lifetime checks on the hot path.
     @SuppressWarnings("restricted") // only reserved addresses are accessed
@@ -61,35 +62,38 @@ public final class FingerprintSet implements VisitedSet {
             MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
     /// The interval between lock attempts while a segment is resized.
-    private static final long PARKED_NANOS = 20_000;
+    private static final long LOCK_RETRY_NANOS = 20_000;
 
     /// Padding in words, to prevent false sharing.
-    private static final int PADDING = 16;
+    private static final int FALSE_SHARING_PADDING = 16;
 
     private final ReservedMemory reservation;
-    private final long base;
-    private final long stride;
-    private final AtomicLongArray slots = new AtomicLongArray(SEGMENTS);
-    private final AtomicLongArray sizes = new AtomicLongArray(SEGMENTS * PADDING);
-    private final AtomicIntegerArray locks = new AtomicIntegerArray(SEGMENTS * 2 * PADDING);
+    private final long baseAddress;
+    private final long segmentStrideBytes;
+    private final AtomicLongArray slotCountBySegment = new AtomicLongArray(SEGMENT_COUNT);
+    private final AtomicLongArray entryCountBySegment =
+            new AtomicLongArray(SEGMENT_COUNT * FALSE_SHARING_PADDING);
+    private final AtomicIntegerArray segmentSpinLocks =
+            new AtomicIntegerArray(SEGMENT_COUNT * 2 * FALSE_SHARING_PADDING);
 
     /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
     private final AtomicBoolean containsZero = new AtomicBoolean();
 
     /// Creates a set limited only by available memory.
     public FingerprintSet() {
-        this(MAX_BYTES);
+        this(MAX_RESERVED_BYTES);
     }
 
-    /// @param bytes the maximum size
-    FingerprintSet(long bytes) {
-        reservation = new ReservedMemory(bytes);
-        long pages = reservation.memory().byteSize() / SEGMENTS / ReservedMemory.HUGE_PAGE;
+    /// @param maxBytes the maximum size
+    FingerprintSet(long maxBytes) {
+        reservation = new ReservedMemory(maxBytes);
+        long pagesPerSegment =
+                reservation.memory().byteSize() / SEGMENT_COUNT / ReservedMemory.HUGE_PAGE_BYTES;
         // Use an odd page count, because power-of-two strides cause TLB conflicts.
-        stride = (pages - 1 | 1) * ReservedMemory.HUGE_PAGE;
-        base = reservation.memory().address();
-        for (int segment = 0; segment < SEGMENTS; segment++) {
-            slots.set(segment, INITIAL_SLOTS);
+        segmentStrideBytes = (pagesPerSegment - 1 | 1) * ReservedMemory.HUGE_PAGE_BYTES;
+        baseAddress = reservation.memory().address();
+        for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
+            slotCountBySegment.set(segmentIndex, INITIAL_SLOTS_PER_SEGMENT);
         }
     }
 
@@ -98,19 +102,19 @@ public final class FingerprintSet implements VisitedSet {
     /// @throws OutOfMemoryError if the segment cannot grow; the fingerprint is then not added
     @Override
     public boolean add(long fingerprint) {
-        if (fingerprint == EMPTY) {
+        if (fingerprint == EMPTY_SLOT) {
             return !containsZero.getAndSet(true);
         }
-        long entry = fingerprint * HASH_MULTIPLIER;
-        if (contains(entry)) {
+        long mixedFingerprint = fingerprint * HASH_MULTIPLIER;
+        if (contains(mixedFingerprint)) {
             return false;
         }
-        int segment = segmentOf(entry);
-        lock(segment);
+        int segmentIndex = segmentOf(mixedFingerprint);
+        lockSegment(segmentIndex);
         try {
-            return put(segment, entry);
+            return insertEntry(segmentIndex, mixedFingerprint);
         } finally {
-            unlock(segment);
+            unlockSegment(segmentIndex);
         }
     }
 
@@ -119,77 +123,95 @@ public final class FingerprintSet implements VisitedSet {
     @Override
     public void addAll(FingerprintBatch batch) {
         prefetch(batch);
-        batch.clearPending();
+        batch.clearPendingInsertions();
         for (int i = batch.size() - 1; i >= 0; i--) {
-            long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
-            if (entry == EMPTY || !contains(entry)) {
-                batch.prepend(segmentOf(entry), i);
+            long mixedFingerprint = batch.fingerprint(i) * HASH_MULTIPLIER;
+            if (mixedFingerprint == EMPTY_SLOT || !contains(mixedFingerprint)) {
+                batch.addPendingInsertion(segmentOf(mixedFingerprint), i);
             }
         }
-        for (int segment = 0; segment < SEGMENTS; segment++) {
-            if (batch.first(segment) >= 0) {
-                putAll(segment, batch);
+        for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
+            if (batch.firstPendingIndex(segmentIndex) >= 0) {
+                insertPending(segmentIndex, batch);
             }
         }
     }
 
     private void prefetch(FingerprintBatch batch) {
-        long prefetched = 0;
+        long prefetchedBits = 0;
         for (int i = 0; i < batch.size(); i++) {
-            long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
-            int segment = segmentOf(entry);
-            prefetched ^= get(segment, homeSlot(entry, slots.getOpaque(segment)));
+            long mixedFingerprint = batch.fingerprint(i) * HASH_MULTIPLIER;
+            int segmentIndex = segmentOf(mixedFingerprint);
+            prefetchedBits ^=
+                    readSlot(
+                            segmentIndex,
+                            homeSlot(mixedFingerprint, slotCountBySegment.getOpaque(segmentIndex)));
         }
-        batch.consumePrefetch(prefetched);
+        batch.consumePrefetch(prefetchedBits);
     }
 
-    private void putAll(int segment, FingerprintBatch batch) {
-        lock(segment);
+    private void insertPending(int segmentIndex, FingerprintBatch batch) {
+        lockSegment(segmentIndex);
         try {
-            for (int i = batch.first(segment); i >= 0; i = batch.nextInList(i)) {
-                long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
-                if (entry == EMPTY ? !containsZero.getAndSet(true) : put(segment, entry)) {
-                    batch.markFresh(i);
+            for (int i = batch.firstPendingIndex(segmentIndex);
+                    i >= 0;
+                    i = batch.nextPendingIndex(i)) {
+                long mixedFingerprint = batch.fingerprint(i) * HASH_MULTIPLIER;
+                if (mixedFingerprint == EMPTY_SLOT
+                        ? !containsZero.getAndSet(true)
+                        : insertEntry(segmentIndex, mixedFingerprint)) {
+                    batch.markNew(i);
                 }
             }
         } finally {
-            unlock(segment);
+            unlockSegment(segmentIndex);
         }
     }
 
-    private boolean contains(long entry) {
-        int segment = segmentOf(entry);
-        return find(segment, entry, homeSlot(entry, slots.getOpaque(segment))) >= 0;
+    private boolean contains(long mixedFingerprint) {
+        int segmentIndex = segmentOf(mixedFingerprint);
+        return findSlot(
+                        segmentIndex,
+                        mixedFingerprint,
+                        homeSlot(mixedFingerprint, slotCountBySegment.getOpaque(segmentIndex)))
+                >= 0;
     }
 
-    private static int segmentOf(long entry) {
-        return (int) (entry >>> Long.SIZE - SEGMENT_BITS);
+    private static int segmentOf(long mixedFingerprint) {
+        return (int) (mixedFingerprint >>> Long.SIZE - SEGMENT_BITS);
     }
 
     /// Returns the slot at which probing for an entry starts, in a hash-table segment of
-    /// `count` slots.
-    private static long homeSlot(long entry, long count) {
-        return Math.unsignedMultiplyHigh(entry << SEGMENT_BITS, count);
+    /// `slotCount` slots.
+    private static long homeSlot(long mixedFingerprint, long slotCount) {
+        return Math.unsignedMultiplyHigh(mixedFingerprint << SEGMENT_BITS, slotCount);
     }
 
-    private long get(int segment, long slot) {
-        return (long) WORDS.getAcquire(ADDRESS_SPACE, base + segment * stride + (slot << 3));
+    private long readSlot(int segmentIndex, long slot) {
+        return (long)
+                LONG_ACCESS_HANDLE.getAcquire(
+                        ADDRESS_SPACE,
+                        baseAddress + segmentIndex * segmentStrideBytes + (slot << 3));
     }
 
-    private void set(int segment, long slot, long entry) {
-        WORDS.setRelease(ADDRESS_SPACE, base + segment * stride + (slot << 3), entry);
+    private void writeSlot(int segmentIndex, long slot, long mixedFingerprint) {
+        LONG_ACCESS_HANDLE.setRelease(
+                ADDRESS_SPACE,
+                baseAddress + segmentIndex * segmentStrideBytes + (slot << 3),
+                mixedFingerprint);
     }
 
     /// Returns the slot that holds an entry, or `~slot` of its insertion point if it is
     /// absent. The scan terminates because the last slot is always empty.
-    private long find(int segment, long entry, long from) {
-        long slot = from;
+    private long findSlot(int segmentIndex, long mixedFingerprint, long startSlot) {
+        long slot = startSlot;
         while (true) {
-            long storedEntry = get(segment, slot);
-            if (storedEntry == entry) {
+            long storedEntry = readSlot(segmentIndex, slot);
+            if (storedEntry == mixedFingerprint) {
                 return slot;
             }
-            if (storedEntry == EMPTY || Long.compareUnsigned(storedEntry, entry) > 0) {
+            if (storedEntry == EMPTY_SLOT
+                    || Long.compareUnsigned(storedEntry, mixedFingerprint) > 0) {
                 return ~slot;
             }
             slot++;
@@ -198,164 +220,172 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Inserts an entry, growing the segment if necessary. Returns false if it was already
     /// present. The caller must hold the segment's lock.
-    private boolean put(int segment, long entry) {
-        long count = slots.get(segment);
-        long slot = ~find(segment, entry, homeSlot(entry, count));
+    private boolean insertEntry(int segmentIndex, long mixedFingerprint) {
+        long slotCount = slotCountBySegment.get(segmentIndex);
+        long slot =
+                ~findSlot(segmentIndex, mixedFingerprint, homeSlot(mixedFingerprint, slotCount));
         if (slot < 0) {
             return false;
         }
-        long size = sizes.getPlain(segment * PADDING);
-        if (size >= maxEntries(count) || !shiftForward(segment, slot, count)) {
-            grow(segment, count);
-            return put(segment, entry);
+        long entryCount = entryCountBySegment.getPlain(segmentIndex * FALSE_SHARING_PADDING);
+        if (entryCount >= maxEntries(slotCount)
+                || !tryShiftEntriesForward(segmentIndex, slot, slotCount)) {
+            growSegment(segmentIndex, slotCount);
+            return insertEntry(segmentIndex, mixedFingerprint);
         }
-        set(segment, slot, entry);
-        sizes.setOpaque(segment * PADDING, size + 1);
+        writeSlot(segmentIndex, slot, mixedFingerprint);
+        entryCountBySegment.setOpaque(segmentIndex * FALSE_SHARING_PADDING, entryCount + 1);
         return true;
     }
 
     /// Shifts entries forward to free a slot. Returns false if the segment has no room.
-    private boolean shiftForward(int segment, long slot, long count) {
+    private boolean tryShiftEntriesForward(int segmentIndex, long slot, long slotCount) {
         long emptySlot = slot;
-        while (get(segment, emptySlot) != EMPTY) {
+        while (readSlot(segmentIndex, emptySlot) != EMPTY_SLOT) {
             emptySlot++;
         }
-        if (emptySlot >= lastSlot(count)) {
+        if (emptySlot >= lastSlot(slotCount)) {
             return false;
         }
-        for (long to = emptySlot; to > slot; to--) {
-            set(segment, to, get(segment, to - 1));
+        for (long targetSlot = emptySlot; targetSlot > slot; targetSlot--) {
+            writeSlot(segmentIndex, targetSlot, readSlot(segmentIndex, targetSlot - 1));
         }
         return true;
     }
 
     /// Acquires a segment's spin lock, which is held only for nanoseconds except during a
     /// resize.
-    private void lock(int segment) {
-        int spins = 0;
-        while (!locks.weakCompareAndSetAcquire(segment * 2 * PADDING, 0, 1)) {
-            if (++spins < 1000) {
+    private void lockSegment(int segmentIndex) {
+        int spinCount = 0;
+        while (!segmentSpinLocks.weakCompareAndSetAcquire(
+                segmentIndex * 2 * FALSE_SHARING_PADDING, 0, 1)) {
+            if (++spinCount < 1000) {
                 Thread.onSpinWait();
             } else {
-                LockSupport.parkNanos(PARKED_NANOS);
+                LockSupport.parkNanos(LOCK_RETRY_NANOS);
             }
         }
     }
 
-    private void unlock(int segment) {
-        locks.setRelease(segment * 2 * PADDING, 0);
+    private void unlockSegment(int segmentIndex) {
+        segmentSpinLocks.setRelease(segmentIndex * 2 * FALSE_SHARING_PADDING, 0);
     }
 
-    private static long maxEntries(long count) {
-        return count <= TINY_SEGMENT_SLOTS
-                ? count / 8 * 5
-                : count <= SMALL_SEGMENT_SLOTS ? count / 5 * 4 : count / 25 * 23;
+    private static long maxEntries(long slotCount) {
+        return slotCount <= TINY_SEGMENT_SLOTS
+                ? slotCount / 8 * 5
+                : slotCount <= SMALL_SEGMENT_SLOTS ? slotCount / 5 * 4 : slotCount / 25 * 23;
     }
 
-    /// Returns the index of a segment's last slot. A segment has `count` slots that entries
+    /// Returns the index of a segment's last slot. A segment has `slotCount` slots that entries
     /// hash to, followed by a few overflow slots.
-    private static long lastSlot(long count) {
-        return count + Math.min(MAX_OVERFLOW, count / 8) - 1;
+    private static long lastSlot(long slotCount) {
+        return slotCount + Math.min(MAX_OVERFLOW_SLOTS, slotCount / 8) - 1;
     }
 
     /// Resizes a segment, and publishes the new size after all entries have moved.
-    private void grow(int segment, long count) {
-        long maxCount = (stride >> 3) - MAX_OVERFLOW;
-        long newCount = count;
+    private void growSegment(int segmentIndex, long slotCount) {
+        long maxSlotCount = (segmentStrideBytes >> 3) - MAX_OVERFLOW_SLOTS;
+        long newSlotCount = slotCount;
         do {
-            if (newCount == maxCount) {
+            if (newSlotCount == maxSlotCount) {
                 throw new OutOfMemoryError(
                         "the visited set is full at %,d states (%,d bytes)"
-                                .formatted(size(), SEGMENTS * stride));
+                                .formatted(size(), SEGMENT_COUNT * segmentStrideBytes));
             }
-            newCount =
+            newSlotCount =
                     Math.min(
-                            maxCount,
-                            newCount
-                                    + (newCount <= TINY_SEGMENT_SLOTS
-                                            ? newCount
-                                            : newCount < SMALL_SEGMENT_SLOTS
-                                                    ? newCount / 2
-                                                    : newCount / 16));
-        } while (!fits(segment, count, newCount));
-        if (count < HUGE_PAGE_SLOTS && newCount >= HUGE_PAGE_SLOTS) {
-            useHugePages(segment, count);
+                            maxSlotCount,
+                            newSlotCount
+                                    + (newSlotCount <= TINY_SEGMENT_SLOTS
+                                            ? newSlotCount
+                                            : newSlotCount < SMALL_SEGMENT_SLOTS
+                                                    ? newSlotCount / 2
+                                                    : newSlotCount / 16));
+        } while (!entriesFitAfterResize(segmentIndex, slotCount, newSlotCount));
+        if (slotCount < HUGE_PAGE_SLOTS && newSlotCount >= HUGE_PAGE_SLOTS) {
+            useHugePages(segmentIndex, slotCount);
         }
-        rehash(segment, count, newCount);
-        slots.set(segment, newCount);
+        rehash(segmentIndex, slotCount, newSlotCount);
+        slotCountBySegment.set(segmentIndex, newSlotCount);
     }
 
-    /// Returns true if all entries of a segment would fit after resizing it to `newCount`
+    /// Returns true if all entries of a segment would fit after resizing it to `newSlotCount`
     /// slots.
-    private boolean fits(int segment, long count, long newCount) {
-        long nextFree = 0;
-        for (long slot = 0; slot < lastSlot(count); slot++) {
-            long entry = get(segment, slot);
-            if (entry != EMPTY) {
-                nextFree = Math.max(nextFree, homeSlot(entry, newCount)) + 1;
+    private boolean entriesFitAfterResize(int segmentIndex, long slotCount, long newSlotCount) {
+        long nextFreeSlot = 0;
+        for (long slot = 0; slot < lastSlot(slotCount); slot++) {
+            long mixedFingerprint = readSlot(segmentIndex, slot);
+            if (mixedFingerprint != EMPTY_SLOT) {
+                nextFreeSlot = Math.max(nextFreeSlot, homeSlot(mixedFingerprint, newSlotCount)) + 1;
             }
         }
-        return nextFree <= lastSlot(newCount);
+        return nextFreeSlot <= lastSlot(newSlotCount);
     }
 
     /// Moves a segment to huge memory pages. The switch requires an empty segment, so the
     /// entries are copied out and then written back.
-    private void useHugePages(int segment, long count) {
-        var savedEntries = new long[(int) lastSlot(count)];
+    private void useHugePages(int segmentIndex, long slotCount) {
+        var savedEntries = new long[(int) lastSlot(slotCount)];
         for (int slot = 0; slot < savedEntries.length; slot++) {
-            savedEntries[slot] = get(segment, slot);
-            set(segment, slot, EMPTY);
+            savedEntries[slot] = readSlot(segmentIndex, slot);
+            writeSlot(segmentIndex, slot, EMPTY_SLOT);
         }
-        reservation.useHugePages(segment * stride, stride);
+        reservation.useHugePages(segmentIndex * segmentStrideBytes, segmentStrideBytes);
         for (int slot = 0; slot < savedEntries.length; slot++) {
-            set(segment, slot, savedEntries[slot]);
+            writeSlot(segmentIndex, slot, savedEntries[slot]);
         }
     }
 
     /// Rehashes a segment in place. First packs all entries at the end of the segment, and
     /// then moves each back to its new slot, in ascending order. In that second pass entries
     /// only move towards the start, so none is overwritten.
-    private void rehash(int segment, long count, long newCount) {
-        long end = lastSlot(newCount);
-        long first = end;
-        for (long slot = lastSlot(count) - 1; slot >= 0; slot--) {
-            long entry = get(segment, slot);
-            if (entry != EMPTY) {
-                set(segment, slot, EMPTY);
-                set(segment, --first, entry);
+    private void rehash(int segmentIndex, long slotCount, long newSlotCount) {
+        long endSlot = lastSlot(newSlotCount);
+        long firstPackedSlot = endSlot;
+        for (long slot = lastSlot(slotCount) - 1; slot >= 0; slot--) {
+            long mixedFingerprint = readSlot(segmentIndex, slot);
+            if (mixedFingerprint != EMPTY_SLOT) {
+                writeSlot(segmentIndex, slot, EMPTY_SLOT);
+                writeSlot(segmentIndex, --firstPackedSlot, mixedFingerprint);
             }
         }
-        long nextFree = 0;
-        for (long slot = first; slot < end; slot++) {
-            long entry = get(segment, slot);
-            set(segment, slot, EMPTY);
-            nextFree = Math.max(nextFree, homeSlot(entry, newCount));
-            set(segment, nextFree++, entry);
+        long nextFreeSlot = 0;
+        for (long slot = firstPackedSlot; slot < endSlot; slot++) {
+            long mixedFingerprint = readSlot(segmentIndex, slot);
+            writeSlot(segmentIndex, slot, EMPTY_SLOT);
+            nextFreeSlot = Math.max(nextFreeSlot, homeSlot(mixedFingerprint, newSlotCount));
+            writeSlot(segmentIndex, nextFreeSlot++, mixedFingerprint);
         }
     }
 
     /// The number of fingerprints.
     public long size() {
-        return IntStream.range(0, SEGMENTS).mapToLong(i -> sizes.getOpaque(i * PADDING)).sum()
+        return IntStream.range(0, SEGMENT_COUNT)
+                        .mapToLong(i -> entryCountBySegment.getOpaque(i * FALSE_SHARING_PADDING))
+                        .sum()
                 + (containsZero.get() ? 1 : 0);
     }
 
     /// The memory that it takes, in bytes.
-    public long bytes() {
-        return IntStream.range(0, SEGMENTS).mapToLong(i -> lastSlot(slots.get(i)) + 1).sum() << 3;
+    public long memoryBytes() {
+        return IntStream.range(0, SEGMENT_COUNT)
+                        .mapToLong(i -> lastSlot(slotCountBySegment.get(i)) + 1)
+                        .sum()
+                << 3;
     }
 
     /// Visits every fingerprint in unspecified order. Must not run concurrently with
     /// insertions.
     public void forEach(LongConsumer action) {
         if (containsZero.get()) {
-            action.accept(EMPTY);
+            action.accept(EMPTY_SLOT);
         }
-        for (int segment = 0; segment < SEGMENTS; segment++) {
-            for (long slot = 0; slot < lastSlot(slots.get(segment)); slot++) {
-                long entry = get(segment, slot);
-                if (entry != EMPTY) {
-                    action.accept(entry * HASH_MULTIPLIER_INVERSE);
+        for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
+            for (long slot = 0; slot < lastSlot(slotCountBySegment.get(segmentIndex)); slot++) {
+                long mixedFingerprint = readSlot(segmentIndex, slot);
+                if (mixedFingerprint != EMPTY_SLOT) {
+                    action.accept(mixedFingerprint * HASH_MULTIPLIER_INVERSE);
                 }
             }
         }

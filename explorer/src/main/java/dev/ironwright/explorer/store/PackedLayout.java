@@ -9,46 +9,46 @@ import java.util.Arrays;
 public final class PackedLayout {
 
     private final int[] wordOfSlot;
-    private final int[] shift;
-    private final int[] bits;
-    private final long[] mask;
+    private final int[] fieldShifts;
+    private final int[] fieldWidths;
+    private final long[] fieldMasks;
     private final int slotCount;
     private final int wordCount;
 
     /// Creates a layout for states with empty sleep sets.
     ///
-    /// @param bits the width of each slot; slots beyond the array hold 0
-    public PackedLayout(int[] bits) {
-        this(bits, 0);
+    /// @param slotWidths the width of each slot; slots beyond the array hold 0
+    public PackedLayout(int[] slotWidths) {
+        this(slotWidths, 0);
     }
 
-    /// @param bits the width of each slot; slots beyond the array hold 0
+    /// @param fieldWidths the width of each slot; slots beyond the array hold 0
     /// @param sleepSetBits the width of the set of hosts that sleep
-    public PackedLayout(int[] bits, int sleepSetBits) {
-        slotCount = bits.length;
-        this.bits = Arrays.copyOf(bits, slotCount + 1);
-        this.bits[slotCount] = sleepSetBits;
+    public PackedLayout(int[] fieldWidths, int sleepSetBits) {
+        slotCount = fieldWidths.length;
+        this.fieldWidths = Arrays.copyOf(fieldWidths, slotCount + 1);
+        this.fieldWidths[slotCount] = sleepSetBits;
         wordOfSlot = new int[slotCount + 1];
-        shift = new int[slotCount + 1];
-        mask = new long[slotCount + 1];
-        int offset = 0;
+        fieldShifts = new int[slotCount + 1];
+        fieldMasks = new long[slotCount + 1];
+        int wordIndex = 0;
         int freeBits = Long.SIZE;
-        for (int field = 0; field <= slotCount; field++) {
-            int width = this.bits[field];
-            if (width > freeBits) {
-                offset++;
+        for (int fieldIndex = 0; fieldIndex <= slotCount; fieldIndex++) {
+            int fieldWidth = this.fieldWidths[fieldIndex];
+            if (fieldWidth > freeBits) {
+                wordIndex++;
                 freeBits = Long.SIZE;
             }
-            wordOfSlot[field] = offset;
-            shift[field] = Long.SIZE - freeBits & Long.SIZE - 1;
-            mask[field] = width == 0 ? 0 : -1L >>> Long.SIZE - width;
-            freeBits -= width;
+            wordOfSlot[fieldIndex] = wordIndex;
+            fieldShifts[fieldIndex] = Long.SIZE - freeBits & Long.SIZE - 1;
+            fieldMasks[fieldIndex] = fieldWidth == 0 ? 0 : -1L >>> Long.SIZE - fieldWidth;
+            freeBits -= fieldWidth;
         }
-        wordCount = offset + 1;
+        wordCount = wordIndex + 1;
     }
 
     /// Returns the number of words per state.
-    public int words() {
+    public int wordCount() {
         return wordCount;
     }
 
@@ -58,33 +58,33 @@ public final class PackedLayout {
     }
 
     /// Returns the width of a slot, or of the sleep set, which follows the last slot.
-    int width(int field) {
-        return bits[field];
+    int fieldWidth(int fieldIndex) {
+        return fieldWidths[fieldIndex];
     }
 
     /// The bits that a slot takes; 0 when it holds 0 everywhere.
-    public int bits(int slot) {
-        return slot < slotCount ? bits[slot] : 0;
+    public int slotWidth(int slot) {
+        return slot < slotCount ? fieldWidths[slot] : 0;
     }
 
     /// Returns the index of the word that contains a slot.
-    public int word(int slot) {
+    public int wordIndexOf(int slot) {
         return wordOfSlot[slot];
     }
 
     /// Returns the mask of a slot within its word.
-    public long mask(int slot) {
-        return mask[slot] << shift[slot];
+    public long maskInWord(int slot) {
+        return fieldMasks[slot] << fieldShifts[slot];
     }
 
     /// Returns true if both layouts have the same field widths.
-    public boolean hasSameWidths(PackedLayout other) {
-        return this == other || Arrays.equals(bits, other.bits);
+    public boolean hasSameWidths(PackedLayout otherLayout) {
+        return this == otherLayout || Arrays.equals(fieldWidths, otherLayout.fieldWidths);
     }
 
     /// Returns a layout that also fits this state. A wide slot that grows gets one spare bit.
     public PackedLayout widenedFor(int[] state, int slotsInUse, long sleepSet) {
-        var newWidths = Arrays.copyOf(bits, Math.max(slotCount, slotsInUse));
+        var newWidths = Arrays.copyOf(fieldWidths, Math.max(slotCount, slotsInUse));
         Arrays.fill(newWidths, slotCount, newWidths.length, 0);
         for (int slot = 0; slot < slotsInUse; slot++) {
             int bitsNeeded = Integer.SIZE - Integer.numberOfLeadingZeros(state[slot]);
@@ -92,61 +92,65 @@ public final class PackedLayout {
                 newWidths[slot] = Math.min(31, bitsNeeded + (bitsNeeded > 3 ? 1 : 0));
             }
         }
-        return new PackedLayout(newWidths, Math.max(sleepSetBits(), bitsOf(sleepSet)));
+        return new PackedLayout(newWidths, Math.max(sleepSetBits(), bitsNeededFor(sleepSet)));
     }
 
     private int sleepSetBits() {
-        return bits[slotCount];
+        return fieldWidths[slotCount];
     }
 
-    private static int bitsOf(long sleepSet) {
+    private static int bitsNeededFor(long sleepSet) {
         return Long.SIZE - Long.numberOfLeadingZeros(sleepSet);
     }
 
     /// Returns the narrowest layout that is at least as wide as both.
-    public PackedLayout or(PackedLayout other) {
-        var newWidths = new int[Math.max(slotCount, other.slotCount)];
+    public PackedLayout mergedWith(PackedLayout otherLayout) {
+        var newWidths = new int[Math.max(slotCount, otherLayout.slotCount)];
         for (int slot = 0; slot < newWidths.length; slot++) {
-            newWidths[slot] = Math.max(widthOf(slot), other.widthOf(slot));
+            newWidths[slot] = Math.max(widthOrZero(slot), otherLayout.widthOrZero(slot));
         }
-        return new PackedLayout(newWidths, Math.max(sleepSetBits(), other.sleepSetBits()));
+        return new PackedLayout(newWidths, Math.max(sleepSetBits(), otherLayout.sleepSetBits()));
     }
 
-    private int widthOf(int slot) {
-        return slot < slotCount ? bits[slot] : 0;
+    private int widthOrZero(int slot) {
+        return slot < slotCount ? fieldWidths[slot] : 0;
     }
 
-    /// Packs a state. Returns false if it does not fit, leaving `into` undefined.
-    boolean pack(int[] state, int slotsInUse, long sleepSet, long[] into, int offset) {
-        int overflow = 0;
+    /// Packs a state. Returns false if it does not fit, leaving `packedWords` undefined.
+    boolean pack(int[] state, int slotsInUse, long sleepSet, long[] packedWords, int offset) {
+        int overflowBits = 0;
         for (int slot = slotCount; slot < slotsInUse; slot++) {
-            overflow |= state[slot];
+            overflowBits |= state[slot];
         }
         long packedWord = 0;
-        int current = 0;
+        int wordIndex = 0;
         for (int slot = 0; slot < slotCount; slot++) {
-            long id = state[slot];
-            overflow |= (int) (id >>> bits[slot]);
-            if (wordOfSlot[slot] != current) {
-                into[offset + current] = packedWord;
+            long valueId = state[slot];
+            overflowBits |= (int) (valueId >>> fieldWidths[slot]);
+            if (wordOfSlot[slot] != wordIndex) {
+                packedWords[offset + wordIndex] = packedWord;
                 packedWord = 0;
-                current = wordOfSlot[slot];
+                wordIndex = wordOfSlot[slot];
             }
-            packedWord |= id << shift[slot];
+            packedWord |= valueId << fieldShifts[slot];
         }
-        if (wordOfSlot[slotCount] != current) {
-            into[offset + current] = packedWord;
+        if (wordOfSlot[slotCount] != wordIndex) {
+            packedWords[offset + wordIndex] = packedWord;
             packedWord = 0;
-            current = wordOfSlot[slotCount];
+            wordIndex = wordOfSlot[slotCount];
         }
-        into[offset + current] = packedWord | (sleepSet & mask[slotCount]) << shift[slotCount];
-        return overflow == 0 && (sleepSet & ~mask[slotCount]) == 0;
+        packedWords[offset + wordIndex] =
+                packedWord | (sleepSet & fieldMasks[slotCount]) << fieldShifts[slotCount];
+        return overflowBits == 0 && (sleepSet & ~fieldMasks[slotCount]) == 0;
     }
 
     /// Unpacks a state into a vector that holds 0 beyond the slots in use.
-    void unpack(long[] from, int offset, int[] state, int slotsInUse) {
+    void unpack(long[] packedWords, int offset, int[] state, int slotsInUse) {
         for (int slot = 0; slot < slotCount; slot++) {
-            state[slot] = (int) (from[offset + wordOfSlot[slot]] >>> shift[slot] & mask[slot]);
+            state[slot] =
+                    (int)
+                            (packedWords[offset + wordOfSlot[slot]] >>> fieldShifts[slot]
+                                    & fieldMasks[slot]);
         }
         if (slotCount < slotsInUse) {
             Arrays.fill(state, slotCount, slotsInUse, 0);
@@ -154,7 +158,8 @@ public final class PackedLayout {
     }
 
     /// The hosts that sleep in a state, as a set of bits.
-    long asleep(long[] from, int offset) {
-        return from[offset + wordOfSlot[slotCount]] >>> shift[slotCount] & mask[slotCount];
+    long unpackSleepSet(long[] packedWords, int offset) {
+        return packedWords[offset + wordOfSlot[slotCount]] >>> fieldShifts[slotCount]
+                & fieldMasks[slotCount];
     }
 }

@@ -22,17 +22,17 @@ import java.util.Locale;
 final class ReservedMemory implements AutoCloseable {
 
     /// The size and alignment of a huge page.
-    static final long HUGE_PAGE = 1 << 21;
+    static final long HUGE_PAGE_BYTES = 1 << 21;
 
-    private static final long MIN_RESERVATION = 1L << 28;
-    private static final long MAX_EAGER_ALLOCATION = 1L << 30;
-    private static final int READ_AND_WRITE = 3;
+    private static final long MIN_RESERVED_BYTES = 1L << 28;
+    private static final long MAX_EAGER_BYTES = 1L << 30;
+    private static final int PROT_READ_WRITE = 3;
     private static final int MADVISE_DONTNEED = 4;
     private static final int MADVISE_HUGEPAGE = 14;
 
     private final Arena arena = Arena.ofShared();
     private final MemorySegment memory;
-    private final @Nullable NativeFunctions calls;
+    private final @Nullable NativeFunctions nativeFunctions;
 
     /// Method handles for the POSIX memory-mapping functions.
     private record NativeFunctions(MethodHandle mmap, MethodHandle munmap, MethodHandle madvise) {
@@ -41,7 +41,7 @@ final class ReservedMemory implements AutoCloseable {
             var linker = Linker.nativeLinker();
             var lookup = linker.defaultLookup();
             var mmap =
-                    handle(
+                    downcallHandle(
                             linker,
                             lookup,
                             "mmap",
@@ -49,13 +49,13 @@ final class ReservedMemory implements AutoCloseable {
                                     ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT,
                                     JAVA_LONG));
             var munmap =
-                    handle(
+                    downcallHandle(
                             linker,
                             lookup,
                             "munmap",
                             FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG));
             var madvise =
-                    handle(
+                    downcallHandle(
                             linker,
                             lookup,
                             "madvise",
@@ -65,25 +65,27 @@ final class ReservedMemory implements AutoCloseable {
                     : new NativeFunctions(mmap, munmap, madvise);
         }
 
-        private static @Nullable MethodHandle handle(
-                Linker linker, SymbolLookup lookup, String name, FunctionDescriptor type) {
-            return lookup.find(name).map(found -> linker.downcallHandle(found, type)).orElse(null);
+        private static @Nullable MethodHandle downcallHandle(
+                Linker linker, SymbolLookup lookup, String name, FunctionDescriptor descriptor) {
+            return lookup.find(name)
+                    .map(symbol -> linker.downcallHandle(symbol, descriptor))
+                    .orElse(null);
         }
     }
 
     /// The platform-specific values of the `mmap` flags.
-    private enum Flags {
+    private enum MmapFlags {
         LINUX(0x2 | 0x20 | 0x4000),
         MAC(0x2 | 0x1000 | 0x40);
 
         /// `MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE`.
-        final int number;
+        final int bitMask;
 
-        Flags(int number) {
-            this.number = number;
+        MmapFlags(int bitMask) {
+            this.bitMask = bitMask;
         }
 
-        static @Nullable Flags ofThisSystem() {
+        static @Nullable MmapFlags ofThisSystem() {
             var name = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
             if (name.contains("linux")) {
                 return LINUX;
@@ -92,45 +94,54 @@ final class ReservedMemory implements AutoCloseable {
         }
     }
 
-    /// @param bytes the requested size, which is reduced if address space is scarce
-    ReservedMemory(long bytes) {
-        var flags = Flags.ofThisSystem();
-        calls = flags == null ? null : NativeFunctions.lookUp();
+    /// @param byteCount the requested size, which is reduced if address space is scarce
+    ReservedMemory(long byteCount) {
+        var flags = MmapFlags.ofThisSystem();
+        nativeFunctions = flags == null ? null : NativeFunctions.lookUp();
         memory =
-                flags == null || calls == null
-                        ? allocateEagerly(bytes)
-                        : reserve(bytes, flags, calls);
+                flags == null || nativeFunctions == null
+                        ? allocateEagerly(byteCount)
+                        : reserve(byteCount, flags, nativeFunctions);
     }
 
-    private MemorySegment allocateEagerly(long bytes) {
-        return arena.allocate(Math.min(bytes, MAX_EAGER_ALLOCATION), HUGE_PAGE);
+    private MemorySegment allocateEagerly(long byteCount) {
+        return arena.allocate(Math.min(byteCount, MAX_EAGER_BYTES), HUGE_PAGE_BYTES);
     }
 
-    private MemorySegment reserve(long bytes, Flags flags, NativeFunctions functions) {
-        long size = bytes + HUGE_PAGE;
-        var from = map(size, flags, functions);
-        while (from.address() == -1) {
-            size = size / 2 + HUGE_PAGE;
-            from = map(size, flags, functions);
+    private MemorySegment reserve(long byteCount, MmapFlags flags, NativeFunctions functions) {
+        long mappedBytes = byteCount + HUGE_PAGE_BYTES;
+        var mappedAddress = map(mappedBytes, flags, functions);
+        while (mappedAddress.address() == -1) {
+            mappedBytes = mappedBytes / 2 + HUGE_PAGE_BYTES;
+            mappedAddress = map(mappedBytes, flags, functions);
         }
-        var mapping = from.reinterpret(size, arena, it -> release(functions, it));
-        long alignmentOffset = Math.floorMod(-mapping.address(), HUGE_PAGE);
-        return mapping.asSlice(alignmentOffset, size - HUGE_PAGE);
+        var mapping =
+                mappedAddress.reinterpret(
+                        mappedBytes, arena, segment -> release(functions, segment));
+        long alignmentOffset = Math.floorMod(-mapping.address(), HUGE_PAGE_BYTES);
+        return mapping.asSlice(alignmentOffset, mappedBytes - HUGE_PAGE_BYTES);
     }
 
-    private static MemorySegment map(long bytes, Flags flags, NativeFunctions functions) {
-        if (bytes < MIN_RESERVATION) {
+    private static MemorySegment map(long byteCount, MmapFlags flags, NativeFunctions functions) {
+        if (byteCount < MIN_RESERVED_BYTES) {
             throw new OutOfMemoryError(
-                    "cannot reserve %,d bytes of virtual memory".formatted(bytes));
+                    "cannot reserve %,d bytes of virtual memory".formatted(byteCount));
         }
-        return call(() ->
+        return callUnchecked(() ->
                 (MemorySegment)
                         functions.mmap.invokeExact(
-                                MemorySegment.NULL, bytes, READ_AND_WRITE, flags.number, -1, 0L));
+                                MemorySegment.NULL,
+                                byteCount,
+                                PROT_READ_WRITE,
+                                flags.bitMask,
+                                -1,
+                                0L));
     }
 
     private static void release(NativeFunctions functions, MemorySegment mapping) {
-        int _ = call(() -> (int) functions.munmap.invokeExact(mapping, mapping.byteSize()));
+        int _ =
+                callUnchecked(
+                        () -> (int) functions.munmap.invokeExact(mapping, mapping.byteSize()));
     }
 
     /// A native call through a method handle, which may throw any `Throwable`.
@@ -139,9 +150,9 @@ final class ReservedMemory implements AutoCloseable {
         T invoke() throws Throwable;
     }
 
-    private static <T> T call(NativeCall<T> code) {
+    private static <T> T callUnchecked(NativeCall<T> nativeCall) {
         try {
-            return code.invoke();
+            return nativeCall.invoke();
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -155,17 +166,19 @@ final class ReservedMemory implements AutoCloseable {
 
     /// Requests huge pages for a range that contains only zeros.
     ///
-    /// @param from a multiple of the huge page size
-    void useHugePages(long from, long bytes) {
-        if (calls != null && Flags.ofThisSystem() == Flags.LINUX) {
-            var range = memory.asSlice(from, bytes);
-            advise(calls, range, MADVISE_DONTNEED);
-            advise(calls, range, MADVISE_HUGEPAGE);
+    /// @param offset a multiple of the huge page size
+    void useHugePages(long offset, long byteCount) {
+        if (nativeFunctions != null && MmapFlags.ofThisSystem() == MmapFlags.LINUX) {
+            var range = memory.asSlice(offset, byteCount);
+            advise(nativeFunctions, range, MADVISE_DONTNEED);
+            advise(nativeFunctions, range, MADVISE_HUGEPAGE);
         }
     }
 
     private static void advise(NativeFunctions functions, MemorySegment range, int advice) {
-        int _ = call(() -> (int) functions.madvise.invokeExact(range, range.byteSize(), advice));
+        int _ =
+                callUnchecked(
+                        () -> (int) functions.madvise.invokeExact(range, range.byteSize(), advice));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// often RAM-backed.
 public final class SpillFolder {
 
-    private static final List<String> IN_MEMORY = List.of("tmpfs", "ramfs");
+    private static final List<String> RAM_FILE_SYSTEMS = List.of("tmpfs", "ramfs");
 
     private SpillFolder() {}
 
@@ -34,14 +34,14 @@ public final class SpillFolder {
     static Optional<Path> firstOnDisk(List<Path> folders) {
         return folders.stream()
                 .filter(folder -> Files.isDirectory(folder) && Files.isWritable(folder))
-                .filter(folder -> !isMemory(folder))
+                .filter(folder -> !isRamBacked(folder))
                 .findFirst();
     }
 
     /// Returns true if the folder is on a RAM-backed file system.
-    static boolean isMemory(Path folder) {
+    static boolean isRamBacked(Path folder) {
         try {
-            return IN_MEMORY.contains(Files.getFileStore(folder).type());
+            return RAM_FILE_SYSTEMS.contains(Files.getFileStore(folder).type());
         } catch (IOException _) {
             return false;
         }

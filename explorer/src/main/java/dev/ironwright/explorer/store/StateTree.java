@@ -20,96 +20,104 @@ public final class StateTree {
 
     /// One table per tree level, so that a node's number cannot be confused with one inherited
     /// from its left child.
-    private final PairNumbers[] pairs;
+    private final PairInterner[] internersByLevel;
 
-    /// @param width the maximum number of slots in a state
-    public StateTree(int width) {
-        depth = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, width - 1));
-        var next = new AtomicInteger(-1);
-        pairs =
+    /// @param maxSlotCount the maximum number of slots in a state
+    public StateTree(int maxSlotCount) {
+        depth = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, maxSlotCount - 1));
+        var nextId = new AtomicInteger(-1);
+        internersByLevel =
                 IntStream.range(0, depth)
-                        .mapToObj(_ -> new PairNumbers(next))
-                        .toArray(PairNumbers[]::new);
+                        .mapToObj(_ -> new PairInterner(nextId))
+                        .toArray(PairInterner[]::new);
     }
 
     /// Returns the key of a state.
-    public long word(int[] state) {
-        var view = new View();
-        view.begin(state, state.length);
-        return view.word();
+    public long stateKey(int[] state) {
+        var cursor = new Cursor();
+        cursor.loadState(state, state.length);
+        return cursor.stateKey();
     }
 
     /// Returns a new view for use by one thread.
-    public View view() {
-        return new View();
+    public Cursor newCursor() {
+        return new Cursor();
     }
 
-    private int parentNumber(int node, int left, int right) {
-        int level = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(node);
-        return right == 0 ? left : pairs[level].number(left, right);
+    private int internChildren(int nodeIndex, int leftId, int rightId) {
+        int treeLevel = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(nodeIndex);
+        return rightId == 0 ? leftId : internersByLevel[treeLevel].intern(leftId, rightId);
     }
 
     /// The memory that it takes on the heap, in bytes.
-    public long bytes() {
-        return Stream.of(pairs).mapToLong(PairNumbers::bytes).sum();
+    public long memoryBytes() {
+        return Stream.of(internersByLevel).mapToLong(PairInterner::memoryBytes).sum();
     }
 
     /// The tree nodes of one state, with undoable updates for computing its successors' keys
     /// incrementally.
-    public final class View {
+    public final class Cursor {
 
-        private final int leaves = 1 << depth;
-        private final int[] nodes = new int[2 * leaves];
-        private final int[] changedNodes = new int[2 * leaves];
-        private final int[] previousNumbers = new int[2 * leaves];
+        private final int leafCount = 1 << depth;
+        private final int[] nodeIds = new int[2 * leafCount];
+        private final int[] changedNodes = new int[2 * leafCount];
+        private final int[] previousIds = new int[2 * leafCount];
         private int changeCount;
 
-        private View() {}
+        private Cursor() {}
 
         /// Loads a state.
-        public void begin(int[] state, int slots) {
+        public void loadState(int[] state, int slotCount) {
             changeCount = 0;
-            Arrays.fill(nodes, leaves, nodes.length, 0);
-            for (int slot = 0; slot < slots; slot++) {
-                nodes[leaf(slot)] = state[slot];
+            Arrays.fill(nodeIds, leafCount, nodeIds.length, 0);
+            for (int slot = 0; slot < slotCount; slot++) {
+                nodeIds[leafIndex(slot)] = state[slot];
             }
-            for (int node = leaves - 1; node > 1; node--) {
-                nodes[node] = parentNumber(node, nodes[2 * node], nodes[2 * node + 1]);
+            for (int nodeIndex = leafCount - 1; nodeIndex > 1; nodeIndex--) {
+                nodeIds[nodeIndex] =
+                        internChildren(
+                                nodeIndex, nodeIds[2 * nodeIndex], nodeIds[2 * nodeIndex + 1]);
             }
         }
 
-        private int leaf(int slot) {
-            return leaves + (Integer.reverse(slot) >>> Integer.SIZE - depth);
+        private int leafIndex(int slot) {
+            return leafCount + (Integer.reverse(slot) >>> Integer.SIZE - depth);
         }
 
-        /// Changes a slot until the next [#restore].
-        public void set(int slot, int id) {
-            write(leaf(slot), id);
+        /// Changes a slot until the next [#undoChanges].
+        public void setSlot(int slot, int valueId) {
+            writeNode(leafIndex(slot), valueId);
         }
 
-        private void write(int node, int number) {
-            changedNodes[changeCount] = node;
-            previousNumbers[changeCount++] = nodes[node];
-            nodes[node] = number;
+        private void writeNode(int nodeIndex, int nodeId) {
+            changedNodes[changeCount] = nodeIndex;
+            previousIds[changeCount++] = nodeIds[nodeIndex];
+            nodeIds[nodeIndex] = nodeId;
         }
 
         /// Returns the key of the loaded state, including changes.
-        public long word() {
+        public long stateKey() {
             int processedCount = 0;
             while (processedCount < changeCount) {
-                int parent = changedNodes[processedCount++] >>> 1;
-                if (parent > 1 && !isChanged(parent)) {
-                    write(parent, parentNumber(parent, nodes[2 * parent], nodes[2 * parent + 1]));
+                int parentIndex = changedNodes[processedCount++] >>> 1;
+                if (parentIndex > 1 && !isChanged(parentIndex)) {
+                    writeNode(
+                            parentIndex,
+                            internChildren(
+                                    parentIndex,
+                                    nodeIds[2 * parentIndex],
+                                    nodeIds[2 * parentIndex + 1]));
                 }
             }
-            return PairNumbers.mix((long) nodes[2] << Integer.SIZE | nodes[3] & 0xFFFFFFFFL);
+            return PairInterner.mixBits(
+                    (long) nodeIds[2] << Integer.SIZE | nodeIds[3] & 0xFFFFFFFFL);
         }
 
         /// Returns true if a tree node is in the list of changed nodes. The list is filled
         /// bottom-up, so the backward scan stops once it has passed this node's children.
-        private boolean isChanged(int node) {
-            for (int i = changeCount - 1; i >= 0 && changedNodes[i] <= 2 * node + 1; i--) {
-                if (changedNodes[i] == node) {
+        private boolean isChanged(int nodeIndex) {
+            for (int i = changeCount - 1; i >= 0 && changedNodes[i] <= 2 * nodeIndex + 1; i--) {
+                if (changedNodes[i] == nodeIndex) {
                     return true;
                 }
             }
@@ -117,10 +125,10 @@ public final class StateTree {
         }
 
         /// Undoes all changes.
-        public void restore() {
+        public void undoChanges() {
             while (changeCount > 0) {
                 changeCount--;
-                nodes[changedNodes[changeCount]] = previousNumbers[changeCount];
+                nodeIds[changedNodes[changeCount]] = previousIds[changeCount];
             }
         }
     }

@@ -10,7 +10,7 @@ public interface VisitedSet extends AutoCloseable {
     default void addAll(FingerprintBatch batch) {
         for (int i = 0; i < batch.size(); i++) {
             if (add(batch.fingerprint(i))) {
-                batch.markFresh(i);
+                batch.markNew(i);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.symbolic;
 
-import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY;
-import static dev.ironwright.explorer.symbolic.NodeTable.END;
+import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY_SET;
+import static dev.ironwright.explorer.symbolic.NodeTable.TERMINAL_NODE;
 
 import com.google.common.primitives.ImmutableIntArray;
 
@@ -24,143 +24,163 @@ import java.util.stream.Stream;
 /// Predecessors in earlier layers are preferred, so the path is a shortest one if the layers are
 /// those of a breadth-first search. Within a layer, values of smaller depth are preferred.
 final class BackwardSearch {
-    private static final Comparator<Link> NEAREST =
-            Comparator.comparingInt(Link::layer)
-                    .thenComparingLong(Link::depth)
-                    .thenComparingInt(link -> -link.steps);
+    private static final Comparator<PathNode> NEAREST_FIRST =
+            Comparator.comparingInt(PathNode::layerIndex)
+                    .thenComparingLong(PathNode::totalDepth)
+                    .thenComparingInt(pathNode -> -pathNode.stepsToTarget);
 
     private final TransitionRelation relation;
-    private final Diagrams diagrams;
+    private final DecisionDiagrams diagrams;
     private final TransitionSets transitions;
-    private final IntList layers;
+    private final IntList stateLayers;
     private final List<BitSet> changedLevels;
-    private final Queue<Link> queue = new PriorityQueue<>(NEAREST);
-    private final Set<ImmutableIntArray> visited = new HashSet<>();
+    private final Queue<PathNode> candidateQueue = new PriorityQueue<>(NEAREST_FIRST);
+    private final Set<ImmutableIntArray> visitedStates = new HashSet<>();
 
-    /// A state that may be a predecessor of `next`.
+    /// A state that may be a predecessor of `successor`.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Link(int[] state, int layer, long depth, int steps, @Nullable Link next) {}
+    private record PathNode(
+            int[] state,
+            int layerIndex,
+            long totalDepth,
+            int stepsToTarget,
+            @Nullable PathNode successor) {}
 
-    /// @param layers growing sets of states, starting with the initial states. Each state of a
+    /// @param stateLayers growing sets of states, starting with the initial states. Each state of a
     ///   layer is reachable from the previous layer without leaving its own.
-    BackwardSearch(TransitionRelation relation, TransitionSets transitions, IntList layers) {
+    BackwardSearch(TransitionRelation relation, TransitionSets transitions, IntList stateLayers) {
         this.relation = relation;
         this.transitions = transitions;
-        this.layers = layers;
+        this.stateLayers = stateLayers;
         diagrams = relation.diagrams;
-        changedLevels = relation.changedLevels();
+        changedLevels = relation.changedLevelSets();
     }
 
     /// Returns the state vectors of a path.
     ///
-    /// @param targets states of the last layer, or successors of them
-    List<int[]> pathInto(int targets) {
-        add(shallowest(relation, targetsInEarliestLayer(targets)), null);
+    /// @param targetStates states of the last layer, or successors of them
+    List<int[]> pathInto(int targetStates) {
+        enqueueCandidate(shallowestState(relation, targetsInEarliestLayer(targetStates)), null);
         while (true) {
-            var link = queue.remove();
-            var key = ImmutableIntArray.copyOf(link.state);
-            if (visited.contains(key)
-                    || link.next != null && !leadsTo(link.state, link.next.state)) {
+            var pathNode = candidateQueue.remove();
+            var stateKey = ImmutableIntArray.copyOf(pathNode.state);
+            if (visitedStates.contains(stateKey)
+                    || pathNode.successor != null
+                            && !hasTransition(pathNode.state, pathNode.successor.state)) {
                 continue;
             }
-            if (link.layer == 0) {
-                return Stream.iterate(link, Objects::nonNull, Link::next)
-                        .map(each -> relation.levels.decode(each.state))
+            if (pathNode.layerIndex == 0) {
+                return Stream.iterate(pathNode, Objects::nonNull, PathNode::successor)
+                        .map(nodeOnPath -> relation.levels.decode(nodeOnPath.state))
                         .toList();
             }
-            visited.add(key);
-            int layer = layers.get(Math.min(link.layer, layers.size() - 1));
+            visitedStates.add(stateKey);
+            int layerStates =
+                    stateLayers.get(Math.min(pathNode.layerIndex, stateLayers.size() - 1));
             for (var levelSet : changedLevels) {
-                addCandidates(link, levelSet, layer, 0, link.state.clone());
+                enqueuePredecessors(pathNode, levelSet, layerStates, 0, pathNode.state.clone());
             }
         }
     }
 
-    private int targetsInEarliestLayer(int targets) {
-        for (int i = 0; i < layers.size(); i++) {
-            int inLayer = diagrams.intersection(targets, layers.get(i));
-            if (inLayer != EMPTY) {
-                return inLayer;
+    private int targetsInEarliestLayer(int targetStates) {
+        for (int i = 0; i < stateLayers.size(); i++) {
+            int targetsInLayer = diagrams.intersection(targetStates, stateLayers.get(i));
+            if (targetsInLayer != EMPTY_SET) {
+                return targetsInLayer;
             }
         }
-        return targets;
+        return targetStates;
     }
 
     /// Returns the tuple of a non-empty set whose values have the smallest total depth.
-    static int[] shallowest(TransitionRelation relation, int set) {
-        var depths = new HashMap<>(Map.of(END, 0L));
-        var tuple = new int[relation.levels.size()];
-        int node = set;
-        for (int level = 0; level < tuple.length; level++) {
-            long edge = shallowestEdge(relation, node, level, depths);
-            tuple[level] = NodeTable.label(edge);
+    static int[] shallowestState(TransitionRelation relation, int stateSet) {
+        var minDepthByNode = new HashMap<>(Map.of(TERMINAL_NODE, 0L));
+        var stateVector = new int[relation.levels.size()];
+        int node = stateSet;
+        for (int level = 0; level < stateVector.length; level++) {
+            long edge = shallowestEdge(relation, node, level, minDepthByNode);
+            stateVector[level] = NodeTable.label(edge);
             node = NodeTable.child(edge);
         }
-        return tuple;
+        return stateVector;
     }
 
     /// Finds the state in a decision diagram whose values were discovered earliest, measured
     /// by the sum of their discovery depths. Returns the edge from `node` towards that state,
-    /// and stores the sum in `depths`.
+    /// and stores the sum in `minDepthByNode`.
     private static long shallowestEdge(
-            TransitionRelation relation, int node, int level, Map<Integer, Long> depths) {
+            TransitionRelation relation, int node, int level, Map<Integer, Long> minDepthByNode) {
         long bestEdge = 0;
         long minDepth = Long.MAX_VALUE;
         for (long edge : relation.diagrams.edges(node)) {
             int child = NodeTable.child(edge);
-            if (!depths.containsKey(child)) {
-                var _ = shallowestEdge(relation, child, level + 1, depths);
+            if (!minDepthByNode.containsKey(child)) {
+                var _ = shallowestEdge(relation, child, level + 1, minDepthByNode);
             }
-            long depth =
-                    relation.levels.get(level).depth(NodeTable.label(edge))
-                            + Objects.requireNonNull(depths.get(child));
-            if (depth < minDepth) {
-                minDepth = depth;
+            long totalDepth =
+                    relation.levels.get(level).discoveryDepth(NodeTable.label(edge))
+                            + Objects.requireNonNull(minDepthByNode.get(child));
+            if (totalDepth < minDepth) {
+                minDepth = totalDepth;
                 bestEdge = edge;
             }
         }
-        depths.put(node, minDepth);
+        minDepthByNode.put(node, minDepth);
         return bestEdge;
     }
 
-    /// Queues the possible predecessors of the state `next`. These are the states in the
-    /// decision diagram `node` that differ from `next` only at `changedLevels`, and there only
+    /// Queues the possible predecessors of the state `successor`. These are the states in the
+    /// decision diagram `node` that differ from `successor` only at `changedLevels`, and there only
     /// by a known transition.
-    private void addCandidates(Link next, BitSet changedLevels, int node, int level, int[] state) {
-        if (node == EMPTY) {
+    private void enqueuePredecessors(
+            PathNode successor, BitSet changedLevels, int node, int level, int[] state) {
+        if (node == EMPTY_SET) {
             return;
         }
         if (level == state.length) {
-            if (!visited.contains(ImmutableIntArray.copyOf(state))) {
-                add(state.clone(), next);
+            if (!visitedStates.contains(ImmutableIntArray.copyOf(state))) {
+                enqueueCandidate(state.clone(), successor);
             }
             return;
         }
-        int value = next.state[level];
-        for (int origin :
+        int successorValue = successor.state[level];
+        for (int sourceValue :
                 changedLevels.get(level)
-                        ? relation.levels.get(level).origins(value)
-                        : new int[] {value}) {
-            state[level] = origin;
-            addCandidates(next, changedLevels, diagrams.follow(node, origin), level + 1, state);
+                        ? relation.levels.get(level).predecessorValues(successorValue)
+                        : new int[] {successorValue}) {
+            state[level] = sourceValue;
+            enqueuePredecessors(
+                    successor,
+                    changedLevels,
+                    diagrams.followEdge(node, sourceValue),
+                    level + 1,
+                    state);
         }
     }
 
-    private void add(int[] state, @Nullable Link next) {
-        int layer = next == null ? layers.size() : next.layer;
-        while (layer > 0 && diagrams.contains(layers.get(layer - 1), state)) {
-            layer--;
+    private void enqueueCandidate(int[] state, @Nullable PathNode successor) {
+        int layerIndex = successor == null ? stateLayers.size() : successor.layerIndex;
+        while (layerIndex > 0 && diagrams.contains(stateLayers.get(layerIndex - 1), state)) {
+            layerIndex--;
         }
-        long depth = 0;
+        long totalDepth = 0;
         for (int level = 0; level < state.length; level++) {
-            depth += relation.levels.get(level).depth(state[level]);
+            totalDepth += relation.levels.get(level).discoveryDepth(state[level]);
         }
-        diagrams.spend(state.length);
-        queue.add(new Link(state, layer, depth, next == null ? 0 : next.steps + 1, next));
+        diagrams.countWork(state.length);
+        candidateQueue.add(
+                new PathNode(
+                        state,
+                        layerIndex,
+                        totalDepth,
+                        successor == null ? 0 : successor.stepsToTarget + 1,
+                        successor));
     }
 
-    private boolean leadsTo(int[] state, int[] next) {
+    private boolean hasTransition(int[] state, int[] successor) {
         return diagrams.contains(
-                transitions.targets(transitions.from(diagrams.singleton(state))), next);
+                transitions.targetStates(transitions.transitionsFrom(diagrams.singleton(state))),
+                successor);
     }
 }

@@ -9,22 +9,22 @@ import java.util.BitSet;
 /// `long`, and its child in the lower half.
 final class NodeTable {
     /// The empty set.
-    static final int EMPTY = 0;
+    static final int EMPTY_SET = 0;
 
     /// The set that contains only the empty tuple, at which every path ends.
-    static final int END = 1;
+    static final int TERMINAL_NODE = 1;
 
     private static final long[] NO_EDGES = {};
     private static final int BYTES_PER_NODE = 40;
 
-    private long[][] edges = {NO_EDGES, NO_EDGES};
-    private int[] hashes = new int[2];
-    private int[] table = new int[16];
+    private long[][] edgesByNode = {NO_EDGES, NO_EDGES};
+    private int[] nodeHashes = new int[2];
+    private int[] uniqueTable = new int[16];
     private final IntList freeNodeIds = new IntList();
     private int allocatedCount = 2;
     private long edgeCount;
 
-    static long edge(int label, int child) {
+    static long packEdge(int label, int child) {
         return (long) label << Integer.SIZE | child;
     }
 
@@ -38,86 +38,92 @@ final class NodeTable {
 
     /// Returns the edges of a node, which must not be modified.
     long[] edges(int node) {
-        return edges[node];
+        return edgesByNode[node];
     }
 
     /// Returns the node with the edges in a range of an array.
-    int node(long[] buffer, int from, int to) {
-        if (from == to) {
-            return EMPTY;
+    int internNode(long[] edgeBuffer, int fromIndex, int toIndex) {
+        if (fromIndex == toIndex) {
+            return EMPTY_SET;
         }
-        int hash = hash(buffer, from, to);
-        int mask = table.length - 1;
-        int slot = hash & mask;
-        for (int node = table[slot]; node != EMPTY; node = table[slot]) {
-            if (hashes[node] == hash
-                    && Arrays.equals(edges[node], 0, edges[node].length, buffer, from, to)) {
+        int hash = hashEdges(edgeBuffer, fromIndex, toIndex);
+        int slotMask = uniqueTable.length - 1;
+        int slot = hash & slotMask;
+        for (int node = uniqueTable[slot]; node != EMPTY_SET; node = uniqueTable[slot]) {
+            if (nodeHashes[node] == hash
+                    && Arrays.equals(
+                            edgesByNode[node],
+                            0,
+                            edgesByNode[node].length,
+                            edgeBuffer,
+                            fromIndex,
+                            toIndex)) {
                 return node;
             }
-            slot = slot + 1 & mask;
+            slot = slot + 1 & slotMask;
         }
-        int node = allocate(Arrays.copyOfRange(buffer, from, to), hash);
-        table[slot] = node;
-        if (2 * size() > table.length) {
-            rehash(2 * table.length);
+        int node = allocateNode(Arrays.copyOfRange(edgeBuffer, fromIndex, toIndex), hash);
+        uniqueTable[slot] = node;
+        if (2 * size() > uniqueTable.length) {
+            rehash(2 * uniqueTable.length);
         }
         return node;
     }
 
-    private static int hash(long[] buffer, int from, int to) {
+    private static int hashEdges(long[] edgeBuffer, int fromIndex, int toIndex) {
         long hash = 0;
-        for (int i = from; i < to; i++) {
-            long mixedHash = buffer[i] * 0x9E3779B97F4A7C15L;
+        for (int i = fromIndex; i < toIndex; i++) {
+            long mixedHash = edgeBuffer[i] * 0x9E3779B97F4A7C15L;
             hash += (mixedHash ^ mixedHash >>> 29) * 0xBF58476D1CE4E5B9L;
         }
         return (int) (hash >>> Integer.SIZE);
     }
 
-    private int allocate(long[] content, int hash) {
-        if (freeNodeIds.size() == 0 && allocatedCount == edges.length) {
-            edges = Arrays.copyOf(edges, 2 * allocatedCount);
-            hashes = Arrays.copyOf(hashes, 2 * allocatedCount);
+    private int allocateNode(long[] nodeEdges, int hash) {
+        if (freeNodeIds.size() == 0 && allocatedCount == edgesByNode.length) {
+            edgesByNode = Arrays.copyOf(edgesByNode, 2 * allocatedCount);
+            nodeHashes = Arrays.copyOf(nodeHashes, 2 * allocatedCount);
         }
         int node = freeNodeIds.size() > 0 ? freeNodeIds.removeLast() : allocatedCount++;
-        edges[node] = content;
-        hashes[node] = hash;
-        edgeCount += content.length;
+        edgesByNode[node] = nodeEdges;
+        nodeHashes[node] = hash;
+        edgeCount += nodeEdges.length;
         return node;
     }
 
     private void rehash(int capacity) {
-        table = new int[capacity];
-        for (int node = END + 1; node < allocatedCount; node++) {
-            if (edges[node].length > 0) {
-                int slot = hashes[node] & capacity - 1;
-                while (table[slot] != EMPTY) {
+        uniqueTable = new int[capacity];
+        for (int node = TERMINAL_NODE + 1; node < allocatedCount; node++) {
+            if (edgesByNode[node].length > 0) {
+                int slot = nodeHashes[node] & capacity - 1;
+                while (uniqueTable[slot] != EMPTY_SET) {
                     slot = slot + 1 & capacity - 1;
                 }
-                table[slot] = node;
+                uniqueTable[slot] = node;
             }
         }
     }
 
     /// Adds a node and its descendants to a set.
-    void mark(int node, BitSet markedNodes) {
+    void markReachable(int node, BitSet markedNodes) {
         if (!markedNodes.get(node)) {
             markedNodes.set(node);
-            for (long edge : edges[node]) {
-                mark(child(edge), markedNodes);
+            for (long edge : edgesByNode[node]) {
+                markReachable(child(edge), markedNodes);
             }
         }
     }
 
     /// Frees all other nodes. Their ids are reused.
-    void retain(BitSet markedNodes) {
-        for (int node = END + 1; node < allocatedCount; node++) {
-            if (!markedNodes.get(node) && edges[node].length > 0) {
-                edgeCount -= edges[node].length;
-                edges[node] = NO_EDGES;
+    void retainMarked(BitSet markedNodes) {
+        for (int node = TERMINAL_NODE + 1; node < allocatedCount; node++) {
+            if (!markedNodes.get(node) && edgesByNode[node].length > 0) {
+                edgeCount -= edgesByNode[node].length;
+                edgesByNode[node] = NO_EDGES;
                 freeNodeIds.add(node);
             }
         }
-        rehash(table.length);
+        rehash(uniqueTable.length);
     }
 
     /// Returns the number of stored nodes.
@@ -126,7 +132,7 @@ final class NodeTable {
     }
 
     /// Returns the approximate memory of the stored nodes.
-    long bytes() {
+    long memoryBytes() {
         return Long.BYTES * edgeCount + (long) BYTES_PER_NODE * size();
     }
 }

@@ -14,142 +14,148 @@ import java.util.function.Supplier;
 /// Closes a set of states under the transitions, from the lowest level upwards.
 ///
 /// A node is *saturated* if no transition of its level or below adds a tuple to it in its
-/// [context][Contexts]. A bound on the [depth][Level#depth] of values keeps each run finite.
+/// [context][PathContexts]. A bound on the [depth][DiagramLevel#discoveryDepth] of values keeps
+/// each run finite.
 final class Saturation {
     private final TransitionRelation relation;
-    private final Diagrams diagrams;
-    private final Constraints constraints;
-    private final Runnable safePoint;
-    private final Firing firing;
-    private final Diagrams.Cache saturationCache;
-    private final int passiveLevel;
+    private final DecisionDiagrams diagrams;
+    private final ConstraintFilter constraintFilter;
+    private final Runnable gcSafePoint;
+    private final TransitionFiring firing;
+    private final DecisionDiagrams.OperationCache saturationCache;
+    private final int firstPassiveLevel;
 
     /// The nodes that are being saturated, from the root down.
-    private final List<Frame> frames = new ArrayList<>();
+    private final List<SaturationFrame> frames = new ArrayList<>();
 
     private int maxDepth;
 
     /// Decides whether a value satisfies the constraints on its level.
     @FunctionalInterface
-    interface Constraints {
-        boolean admit(int level, int value);
+    interface ConstraintFilter {
+        boolean meetsConstraints(int level, int valueLabel);
     }
 
     /// The state of the saturation of one node.
-    private final class Frame implements Firing.Sink {
+    private final class SaturationFrame implements TransitionFiring.EdgeSink {
         final int node;
-        final Diagrams.Builder result = diagrams.builder();
+        final DecisionDiagrams.NodeBuilder nodeBuilder = diagrams.builder();
 
         /// The values whose children have grown since they were last fired.
-        private final BitSet pending = new BitSet();
+        private final BitSet pendingValues = new BitSet();
 
-        private int position;
+        private int sweepPosition;
 
-        Frame(int node) {
+        SaturationFrame(int node) {
             this.node = node;
         }
 
         @Override
-        public void add(int value, int child) {
-            int existingChild = result.get(value);
-            result.add(value, child);
-            if (result.get(value) != existingChild) {
-                pending.set(value >> 1);
+        public void add(int valueLabel, int child) {
+            int existingChild = nodeBuilder.childOf(valueLabel);
+            nodeBuilder.addEdge(valueLabel, child);
+            if (nodeBuilder.childOf(valueLabel) != existingChild) {
+                pendingValues.set(valueLabel >> 1);
             }
         }
 
         /// Removes a pending value, or returns -1. Sweeps over the values in order of discovery,
         /// in which most moves lead forward.
-        int next() {
-            position = pending.nextSetBit(position);
-            position = position >= 0 ? position : pending.nextSetBit(0);
-            if (position < 0) {
+        int pollPendingValue() {
+            sweepPosition = pendingValues.nextSetBit(sweepPosition);
+            sweepPosition = sweepPosition >= 0 ? sweepPosition : pendingValues.nextSetBit(0);
+            if (sweepPosition < 0) {
                 return -1;
             }
-            pending.clear(position);
-            return 2 * position++;
+            pendingValues.clear(sweepPosition);
+            return 2 * sweepPosition++;
         }
     }
 
-    /// @param safePoint runs when [#roots] covers all nodes that this object uses
-    Saturation(TransitionRelation relation, Constraints constraints, Runnable safePoint) {
+    /// @param gcSafePoint runs when [#forEachRoot] covers all nodes that this object uses
+    Saturation(
+            TransitionRelation relation, ConstraintFilter constraintFilter, Runnable gcSafePoint) {
         this.relation = relation;
-        this.constraints = constraints;
-        this.safePoint = safePoint;
+        this.constraintFilter = constraintFilter;
+        this.gcSafePoint = gcSafePoint;
         diagrams = relation.diagrams;
-        firing = new Firing(relation, this::admittedTarget, false);
+        firing = new TransitionFiring(relation, this::targetIfAdmitted, false);
         saturationCache = diagrams.newCache();
-        passiveLevel = relation.passiveLevel();
+        firstPassiveLevel = relation.firstPassiveLevel();
     }
 
-    private int admittedTarget(Level level, int move) {
-        int target = level.after(move);
+    private int targetIfAdmitted(DiagramLevel level, int moveLabel) {
+        int targetValue = level.targetOf(moveLabel);
         boolean isAdmitted =
-                target == move
-                        || level.depth(target) <= maxDepth
-                                && level.kind(move) != Level.Kind.ERROR
-                                && constraints.admit(level.index(), target);
-        return isAdmitted ? target : Firing.OMITTED;
+                targetValue == moveLabel
+                        || level.discoveryDepth(targetValue) <= maxDepth
+                                && level.moveKindOf(moveLabel) != DiagramLevel.MoveKind.ERROR
+                                && constraintFilter.meetsConstraints(level.index(), targetValue);
+        return isAdmitted ? targetValue : TransitionFiring.NO_LABEL;
     }
 
     /// Adds the states that are reachable through values of at most the given depth.
-    int close(int states, int depth) {
-        maxDepth = depth;
+    int computeClosure(int stateSet, int depthBound) {
+        maxDepth = depthBound;
         try {
-            return saturate(states, 0, 0);
+            return saturate(stateSet, 0, 0);
         } finally {
             frames.clear();
             saturationCache.clear();
-            firing.reset();
+            firing.clearCaches();
         }
     }
 
-    private int saturate(int node, int level, int context) {
-        if (level >= passiveLevel) {
+    private int saturate(int node, int level, int contextId) {
+        if (level >= firstPassiveLevel) {
             return node;
         }
-        int cachedResult = saturationCache.get(context, node);
+        int cachedResult = saturationCache.get(contextId, node);
         return cachedResult != PairMap.ABSENT
                 ? cachedResult
-                : computeSaturated(node, level, context);
+                : computeSaturated(node, level, contextId);
     }
 
-    private int computeSaturated(int node, int level, int context) {
-        var frame = new Frame(node);
+    private int computeSaturated(int node, int level, int contextId) {
+        var frame = new SaturationFrame(node);
         frames.add(frame);
-        safePoint.run();
+        gcSafePoint.run();
         for (long edge : diagrams.edges(node)) {
             frame.add(label(edge), child(edge));
         }
-        for (int value = frame.next(); value >= 0; value = frame.next()) {
+        for (int valueLabel = frame.pollPendingValue();
+                valueLabel >= 0;
+                valueLabel = frame.pollPendingValue()) {
             int childContext =
-                    level + 1 < passiveLevel ? relation.contexts.below(context, level, value) : 0;
-            int child = saturate(frame.result.get(value), level + 1, childContext);
-            frame.result.replace(value, child);
+                    level + 1 < firstPassiveLevel
+                            ? relation.contexts.childContext(contextId, level, valueLabel)
+                            : 0;
+            int child = saturate(frame.nodeBuilder.childOf(valueLabel), level + 1, childContext);
+            frame.nodeBuilder.replaceChild(valueLabel, child);
 
-            firing.fire(level, context, value, child, frame);
+            firing.fireAtEdge(level, contextId, valueLabel, child, frame);
         }
         frames.removeLast();
-        int result = frame.result.build();
-        saturationCache.put(context, result, result);
-        return saturationCache.put(context, node, result);
+        int saturatedNode = frame.nodeBuilder.build();
+        saturationCache.put(contextId, saturatedNode, saturatedNode);
+        return saturationCache.put(contextId, node, saturatedNode);
     }
 
     /// Reports the nodes that a run in progress uses.
-    void roots(IntConsumer into) {
+    void forEachRoot(IntConsumer rootConsumer) {
         for (var frame : frames) {
-            into.accept(frame.node);
-            frame.result.forEachChild(into);
+            rootConsumer.accept(frame.node);
+            frame.nodeBuilder.forEachChild(rootConsumer);
         }
     }
 
     /// Runs a collection, and keeps the cached results whose nodes survive it.
-    void preserveAcross(Supplier<BitSet> collection) {
-        var entries = saturationCache.entries();
-        var liveNodes = collection.get();
-        entries.forEach((context, node, result) -> {
-            if (liveNodes.get(node) && liveNodes.get(result)) {
-                saturationCache.put(context, node, result);
+    void keepCacheAcrossGc(Supplier<BitSet> garbageCollection) {
+        var cacheEntries = saturationCache.entries();
+        var liveNodes = garbageCollection.get();
+        cacheEntries.forEach((contextId, node, saturatedNode) -> {
+            if (liveNodes.get(node) && liveNodes.get(saturatedNode)) {
+                saturationCache.put(contextId, node, saturatedNode);
             }
         });
     }

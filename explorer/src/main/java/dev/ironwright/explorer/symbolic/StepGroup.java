@@ -23,154 +23,171 @@ final class StepGroup {
     private static final int[] NO_MOVES = {};
 
     /// The work that the evaluation of an action counts as.
-    static final int EVALUATION = 256;
+    static final int WORK_PER_EVALUATION = 256;
 
-    final int index;
+    final int groupIndex;
     final StepInputs inputs;
 
     /// The first level whose change depends on the outcome of an action.
-    final int actor;
+    final int actorLevelIndex;
 
-    /// The first level that can change. It is above [#actor] if a delivery removes a packet there.
-    final int pivot;
+    /// The first level that can change. It is above [#actorLevelIndex] if a delivery removes a
+    /// packet there.
+    final int firstChangedLevel;
 
     /// The last level that is read.
-    final int last;
+    final int lastReadLevel;
 
-    private final Learning learning;
-    private final Level level;
+    private final SharedServices services;
+    private final DiagramLevel actorLevel;
     private final BitSet changedLevels = new BitSet();
-    private final @Nullable Channel channel;
+    private final @Nullable Channel deliveryChannel;
 
-    /// The index in [#lists] of the effects for two inputs, and of the moves of a value.
-    private final PairMap outcomes = new PairMap();
+    /// The index in [#pairLists] of the effects for two inputs, and of the moves of a value.
+    private final PairMap outcomeListIndexes = new PairMap();
 
-    private final SparseRows moves = new SparseRows();
-    private final List<int[]> lists = new ArrayList<>(List.of(NO_MOVES));
+    private final SparseIntMatrix moveListIndexes = new SparseIntMatrix();
+    private final List<int[]> pairLists = new ArrayList<>(List.of(NO_MOVES));
 
     /// The services that all groups share.
     ///
-    /// @param onRow receives each row that a reachable state uses
+    /// @param onTransitionRow receives each row that a reachable state uses
     /// @param onError receives the errors of the model
-    record Learning(
-            Levels levels,
-            Diagrams diagrams,
-            Effects effects,
-            Consumer<Row> onRow,
+    record SharedServices(
+            DiagramLevels levels,
+            DecisionDiagrams diagrams,
+            TransitionEffects effects,
+            Consumer<Row> onTransitionRow,
             Consumer<MistakeException> onError) {}
 
-    StepGroup(int index, Tables tables, RowSource source, StepInputs inputs, Learning learning) {
-        this.index = index;
+    StepGroup(
+            int groupIndex,
+            Tables transitionTables,
+            RowSource source,
+            StepInputs inputs,
+            SharedServices services) {
+        this.groupIndex = groupIndex;
         this.inputs = inputs;
-        this.learning = learning;
-        var levels = learning.levels;
-        channel = source.input() instanceof StepInput.Delivery it ? it.channel() : null;
-        var readLevels = IntStream.range(0, levels.size()).filter(inputs::reads).toArray();
-        last = readLevels[readLevels.length - 1];
+        this.services = services;
+        var levels = services.levels;
+        deliveryChannel =
+                source.input() instanceof StepInput.PacketDelivery delivery
+                        ? delivery.channel()
+                        : null;
+        var readLevels = IntStream.range(0, levels.size()).filter(inputs::readsLevel).toArray();
+        lastReadLevel = readLevels[readLevels.length - 1];
         switch (source.input()) {
-            case StepInput.Delivery _, StepInput.Inbox _ ->
-                    changedLevels.set(levels.indexOf(source.host()));
-            case StepInput.AllHosts _ -> changedLevels.set(levels.indexOf(tables.sharedSlot()));
+            case StepInput.PacketDelivery _, StepInput.ReadsInbox _ ->
+                    changedLevels.set(levels.levelOfSlot(source.host()));
+            case StepInput.ReadsAllHosts _ ->
+                    changedLevels.set(levels.levelOfSlot(transitionTables.sharedSlot()));
             case null, default -> IntStream.of(readLevels).forEach(changedLevels::set);
         }
-        actor = changedLevels.nextSetBit(0);
-        level = levels.get(actor);
-        if (channel != null && tables.instance().setup().network().consumes()) {
-            changedLevels.set(levels.indexOf(channel.slot()));
+        actorLevelIndex = changedLevels.nextSetBit(0);
+        actorLevel = levels.get(actorLevelIndex);
+        if (deliveryChannel != null && transitionTables.instance().setup().network().consumes()) {
+            changedLevels.set(levels.levelOfSlot(deliveryChannel.slot()));
         }
-        pivot = changedLevels.nextSetBit(0);
-        if (tables.hasGhost()) {
-            changedLevels.set(levels.indexOf(tables.ghostSlot()));
+        firstChangedLevel = changedLevels.nextSetBit(0);
+        if (transitionTables.hasGhost()) {
+            changedLevels.set(levels.levelOfSlot(transitionTables.ghostSlot()));
         }
     }
 
     /// Returns the levels that a transition may change. The set must not be modified.
-    BitSet changed() {
+    BitSet changedLevels() {
         return changedLevels;
     }
 
     /// Returns true if this group delivers packets of a channel that has not carried any.
-    boolean isIdle() {
-        return channel != null && channel.sent() == 0;
+    boolean hasUnusedChannel() {
+        return deliveryChannel != null && deliveryChannel.sent() == 0;
     }
 
     /// Returns the move of the pivot level when the packet of an input is delivered.
-    int taking(int value, int input) {
-        int slot = Objects.requireNonNull(channel).slot();
-        return learning.effects.move(learning.effects.taking(slot, inputs.last(input)), value);
+    int packetRemovalMove(int valueLabel, int inputId) {
+        int slot = Objects.requireNonNull(deliveryChannel).slot();
+        return services.effects.applyCached(
+                services.effects.receiveEffect(slot, inputs.lastAssignedId(inputId)), valueLabel);
     }
 
     /// Returns the transitions from a value of the actor level, as pairs of a move of that level
     /// and the effect below it. The array must not be modified.
     ///
-    /// @param input the input from all other levels, which must be reachable with the value
-    int[] moves(int value, int input) {
-        int list = moves.get(value >> 1, input);
-        if (list == PairMap.ABSENT) {
-            list = learn(value, input);
-            moves.put(value >> 1, input, list);
+    /// @param inputId the input from all other levels, which must be reachable with the value
+    int[] movesAndEffects(int valueLabel, int inputId) {
+        int listIndex = moveListIndexes.get(valueLabel >> 1, inputId);
+        if (listIndex == PairMap.ABSENT) {
+            listIndex = computeMoveList(valueLabel, inputId);
+            moveListIndexes.put(valueLabel >> 1, inputId, listIndex);
         }
-        return lists.get(list);
+        return pairLists.get(listIndex);
     }
 
-    private int learn(int value, int input) {
-        var effects = learning.effects;
-        var pairs = new IntList();
-        for (int actorInput : inputs.of(actor, value)) {
-            var effectsAndKinds = outcomes(actorInput, input);
+    private int computeMoveList(int valueLabel, int inputId) {
+        var effects = services.effects;
+        var moveEffectPairs = new IntList();
+        for (int actorInputId : inputs.inputIdsOf(actorLevelIndex, valueLabel)) {
+            var effectsAndKinds = effectsAndKinds(actorInputId, inputId);
             for (int i = 0; i < effectsAndKinds.length; i += 2) {
-                int effect = effectsAndKinds[i];
-                var kind = Level.Kind.of(effectsAndKinds[i + 1]);
-                boolean changesActor = effects.level(effect) == actor;
-                pairs.add(
+                int effectId = effectsAndKinds[i];
+                var moveKind = DiagramLevel.MoveKind.of(effectsAndKinds[i + 1]);
+                boolean changesActor = effects.firstLevel(effectId) == actorLevelIndex;
+                moveEffectPairs.add(
                         changesActor
-                                ? effects.apply(effect, value, kind)
-                                : level.move(value, value, kind));
-                pairs.add(changesActor ? effects.rest(effect) : effect);
+                                ? effects.apply(effectId, valueLabel, moveKind)
+                                : actorLevel.internMove(valueLabel, valueLabel, moveKind));
+                moveEffectPairs.add(changesActor ? effects.lowerEffect(effectId) : effectId);
             }
         }
-        return store(pairs);
+        return storePairList(moveEffectPairs);
     }
 
     /// Returns the transitions that are enabled for the given inputs, computing them on first
     /// use. Each transition takes two array elements: the id of its effect, and the ordinal of
-    /// its [Level.Kind].
-    private int[] outcomes(int actorInput, int input) {
-        int list = outcomes.get(input, actorInput);
-        if (list == PairMap.ABSENT) {
-            list = store(evaluate(actorInput, input));
-            outcomes.put(input, actorInput, list);
+    /// its [DiagramLevel.MoveKind].
+    private int[] effectsAndKinds(int actorInputId, int inputId) {
+        int listIndex = outcomeListIndexes.get(inputId, actorInputId);
+        if (listIndex == PairMap.ABSENT) {
+            listIndex = storePairList(evaluateActions(actorInputId, inputId));
+            outcomeListIndexes.put(inputId, actorInputId, listIndex);
         }
-        return lists.get(list);
+        return pairLists.get(listIndex);
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private IntList evaluate(int actorInput, int input) {
-        learning.diagrams.spend(EVALUATION);
-        var pairs = new IntList();
+    private IntList evaluateActions(int actorInputId, int inputId) {
+        services.diagrams.countWork(WORK_PER_EVALUATION);
+        var effectKindPairs = new IntList();
         try {
-            var row = inputs.row(actorInput, input);
-            if (row != null) {
-                learning.onRow.accept(row);
-                for (int transition = 0; transition < row.size(); transition++) {
-                    boolean fault = row.event(transition).step().isFault();
-                    pairs.add(learning.effects.of(row, transition, actor));
-                    pairs.add((fault ? Level.Kind.FAULT : Level.Kind.STEP).ordinal());
+            var transitionRow = inputs.transitionRowFor(actorInputId, inputId);
+            if (transitionRow != null) {
+                services.onTransitionRow.accept(transitionRow);
+                for (int transitionIndex = 0;
+                        transitionIndex < transitionRow.size();
+                        transitionIndex++) {
+                    boolean isFault = transitionRow.event(transitionIndex).step().isFault();
+                    effectKindPairs.add(
+                            services.effects.internEffect(
+                                    transitionRow, transitionIndex, actorLevelIndex));
+                    effectKindPairs.add(
+                            (isFault ? DiagramLevel.MoveKind.FAULT : DiagramLevel.MoveKind.STEP)
+                                    .ordinal());
                 }
             }
         } catch (MistakeException e) {
-            learning.onError.accept(e);
-            pairs.add(Effects.NONE);
-            pairs.add(Level.Kind.ERROR.ordinal());
+            services.onError.accept(e);
+            effectKindPairs.add(TransitionEffects.NO_EFFECT);
+            effectKindPairs.add(DiagramLevel.MoveKind.ERROR.ordinal());
         }
-        return pairs;
+        return effectKindPairs;
     }
 
-    private int store(IntList pairs) {
-        if (pairs.size() == 0) {
+    private int storePairList(IntList flattenedPairs) {
+        if (flattenedPairs.size() == 0) {
             return 0;
         }
-        lists.add(pairs.toArray());
-        return lists.size() - 1;
+        pairLists.add(flattenedPairs.toArray());
+        return pairLists.size() - 1;
     }
 }

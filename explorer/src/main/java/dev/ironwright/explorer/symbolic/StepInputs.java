@@ -26,149 +26,155 @@ import java.util.stream.IntStream;
 final class StepInputs {
     /// The inputs of a level that is not read.
     @SuppressWarnings("MutablePublicArray")
-    static final int[] UNREAD = {0};
+    static final int[] UNREAD_LEVEL_INPUTS = {0};
 
-    private final Tables tables;
-    private final Levels levels;
+    private final Tables transitionTables;
+    private final DiagramLevels levels;
     private final RowSource source;
-    private final Sequences assignments = new Sequences();
-    private final Sequences lists = new Sequences();
-    private final PairMap joins = new PairMap();
+    private final IntSequenceInterner assignmentTable = new IntSequenceInterner();
+    private final IntSequenceInterner inputLists = new IntSequenceInterner();
+    private final PairMap joinCache = new PairMap();
 
     /// The slots read, and the list of inputs of each value plus 1, by level.
-    private final Map<Integer, int[]> slots = new HashMap<>();
+    private final Map<Integer, int[]> readSlotsByLevel = new HashMap<>();
 
-    private final @Nullable IntList[] byValue;
+    private final @Nullable IntList[] inputListCaches;
 
     /// One channel content for each slot and inbox view.
-    private final PairMap representatives = new PairMap();
+    private final PairMap contentIdByInboxView = new PairMap();
 
-    private final int[] state;
+    private final int[] scratchState;
 
-    /// @param state a buffer for a state vector
-    StepInputs(Tables tables, Levels levels, RowSource source, int[] state) {
-        this.tables = tables;
+    /// @param scratchState a buffer for a state vector
+    StepInputs(
+            Tables transitionTables, DiagramLevels levels, RowSource source, int[] scratchState) {
+        this.transitionTables = transitionTables;
         this.levels = levels;
         this.source = source;
-        this.state = state;
-        byValue = new IntList[levels.size()];
+        this.scratchState = scratchState;
+        inputListCaches = new IntList[levels.size()];
         IntStream.range(0, source.slots())
                 .map(source::slot)
                 .distinct()
-                .filter(slot -> levels.indexOf(slot) >= 0)
+                .filter(slot -> levels.levelOfSlot(slot) >= 0)
                 .boxed()
-                .collect(Collectors.groupingBy(levels::indexOf))
-                .forEach((level, read) -> {
-                    slots.put(level, Ints.toArray(read));
-                    byValue[level] = new IntList();
+                .collect(Collectors.groupingBy(levels::levelOfSlot))
+                .forEach((level, readSlots) -> {
+                    readSlotsByLevel.put(level, Ints.toArray(readSlots));
+                    inputListCaches[level] = new IntList();
                 });
     }
 
-    boolean reads(int level) {
-        return byValue[level] != null;
+    boolean readsLevel(int level) {
+        return inputListCaches[level] != null;
     }
 
     /// Returns the inputs that a value yields. The array must not be modified.
-    int[] of(int level, int value) {
-        var cachedInputs = byValue[level];
+    int[] inputIdsOf(int level, int valueLabel) {
+        var cachedInputs = inputListCaches[level];
         if (cachedInputs == null) {
-            return UNREAD;
+            return UNREAD_LEVEL_INPUTS;
         }
-        int list = cachedInputs.getOrZero(value >> 1) - 1;
-        if (list < 0) {
-            list = lists.id(extract(level, value));
-            cachedInputs.set(value >> 1, list + 1);
+        int inputListId = cachedInputs.getOrZero(valueLabel >> 1) - 1;
+        if (inputListId < 0) {
+            inputListId = inputLists.intern(extractInputs(level, valueLabel));
+            cachedInputs.set(valueLabel >> 1, inputListId + 1);
         }
-        return lists.get(list);
+        return inputLists.get(inputListId);
     }
 
-    private int[] extract(int level, int value) {
-        levels.get(level).load(value, state);
+    private int[] extractInputs(int level, int valueLabel) {
+        levels.get(level).writeToState(valueLabel, scratchState);
         var slotAssignments = new IntList();
         Channel deliveryChannel = null;
-        for (int slot : Objects.requireNonNull(slots.get(level))) {
-            if (source.input() instanceof StepInput.Delivery delivery
+        for (int slot : Objects.requireNonNull(readSlotsByLevel.get(level))) {
+            if (source.input() instanceof StepInput.PacketDelivery delivery
                     && delivery.channel().slot() == slot) {
                 deliveryChannel = delivery.channel();
-            } else if (representative(slot, state[slot]) != 0) {
+            } else if (representativeId(slot, scratchState[slot]) != 0) {
                 slotAssignments.add(slot);
-                slotAssignments.add(representative(slot, state[slot]));
+                slotAssignments.add(representativeId(slot, scratchState[slot]));
             }
         }
-        int rest = assignments.id(slotAssignments.toArray());
+        int nonChannelInputId = assignmentTable.intern(slotAssignments.toArray());
         if (deliveryChannel == null) {
-            return new int[] {rest};
+            return new int[] {nonChannelInputId};
         }
         int slot = deliveryChannel.slot();
-        return IntStream.of(deliveryChannel.deliverable(state[slot]))
-                .map(message -> join(rest, assignments.id(slot, message)))
+        return IntStream.of(deliveryChannel.deliverable(scratchState[slot]))
+                .map(messageId ->
+                        joinInputs(nonChannelInputId, assignmentTable.intern(slot, messageId)))
                 .toArray();
     }
 
     /// Maps channel contents that look the same to an inbox-reading action to one
-    /// representative id. Returns `id` unchanged if the slot is not a channel, or if the
+    /// representative id. Returns `valueId` unchanged if the slot is not a channel, or if the
     /// action does not read an inbox.
-    private int representative(int slot, int id) {
-        if (id == 0
-                || slot < tables.firstChannelSlot()
-                || !(source.input() instanceof StepInput.Inbox(var _, InboxReader reader))) {
-            return id;
+    private int representativeId(int slot, int valueId) {
+        if (valueId == 0
+                || slot < transitionTables.firstChannelSlot()
+                || !(source.input() instanceof StepInput.ReadsInbox(var _, InboxReader reader))) {
+            return valueId;
         }
-        int view;
+        int inboxViewId;
         try {
-            view = reader.view(tables.channelAt(slot), id);
+            inboxViewId = reader.filteredContentId(transitionTables.channelAt(slot), valueId);
         } catch (MistakeException _) {
             // The filter fails again when the action is evaluated.
-            return id;
+            return valueId;
         }
-        if (view != 0 && representatives.get(0, view) == PairMap.ABSENT) {
-            representatives.put(0, view, id);
+        if (inboxViewId != 0 && contentIdByInboxView.get(0, inboxViewId) == PairMap.ABSENT) {
+            contentIdByInboxView.put(0, inboxViewId, valueId);
         }
-        return view == 0 ? 0 : representatives.get(0, view);
+        return inboxViewId == 0 ? 0 : contentIdByInboxView.get(0, inboxViewId);
     }
 
     /// Returns the combination of two inputs that assign different slots.
-    int join(int upperInput, int lowerInput) {
+    int joinInputs(int upperInput, int lowerInput) {
         if (upperInput == 0 || lowerInput == 0) {
             return upperInput + lowerInput;
         }
-        int joinedInput = joins.get(upperInput, lowerInput);
+        int joinedInput = joinCache.get(upperInput, lowerInput);
         if (joinedInput == PairMap.ABSENT) {
             joinedInput =
-                    assignments.id(
-                            Ints.concat(assignments.get(upperInput), assignments.get(lowerInput)));
-            joins.put(upperInput, lowerInput, joinedInput);
+                    assignmentTable.intern(
+                            Ints.concat(
+                                    assignmentTable.get(upperInput),
+                                    assignmentTable.get(lowerInput)));
+            joinCache.put(upperInput, lowerInput, joinedInput);
         }
         return joinedInput;
     }
 
     /// Returns the id in the last slot that an input assigns.
-    int last(int input) {
-        var slotAssignments = assignments.get(input);
+    int lastAssignedId(int inputId) {
+        var slotAssignments = assignmentTable.get(inputId);
         return slotAssignments[slotAssignments.length - 1];
     }
 
     /// Looks up the transitions for two inputs that together cover all levels.
     ///
     /// @throws MistakeException if the model fails
-    @Nullable Row row(int firstInput, int secondInput) {
+    @Nullable Row transitionRowFor(int firstInput, int secondInput) {
         for (int i = 0; i < source.slots(); i++) {
-            state[source.slot(i)] = 0;
+            scratchState[source.slot(i)] = 0;
         }
-        load(firstInput);
-        load(secondInput);
-        if (source.input() instanceof StepInput.Delivery(var _, var channel, var rows)) {
-            return source.applies(state)
-                    ? rows.row(state[channel.to()], state[channel.slot()])
+        writeInputToState(firstInput);
+        writeInputToState(secondInput);
+        if (source.input()
+                instanceof StepInput.PacketDelivery(var _, var channel, var deliveryRows)) {
+            return source.applies(scratchState)
+                    ? deliveryRows.transitionRowFor(
+                            scratchState[channel.to()], scratchState[channel.slot()])
                     : null;
         }
-        return source.row(state);
+        return source.row(scratchState);
     }
 
-    private void load(int input) {
-        var slotAssignments = assignments.get(input);
+    private void writeInputToState(int inputId) {
+        var slotAssignments = assignmentTable.get(inputId);
         for (int i = 0; i < slotAssignments.length; i += 2) {
-            state[slotAssignments[i]] = slotAssignments[i + 1];
+            scratchState[slotAssignments[i]] = slotAssignments[i + 1];
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.symbolic;
 
 import dev.ironwright.explorer.search.SearchContext;
-import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.search.WorkerTotals;
-import dev.ironwright.explorer.store.HeapSet;
+import dev.ironwright.explorer.store.HeapFingerprintSet;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -19,48 +19,64 @@ import java.util.function.IntConsumer;
 public final class SymbolicEngine {
 
     /// The most memory of nodes and caches at which the first collection starts.
-    private static final long MAX_FIRST_COLLECTION = 512L << 20;
+    private static final long MAX_FIRST_GC_BYTES = 512L << 20;
 
     final SearchContext context;
-    final Diagrams diagrams;
+    final DecisionDiagrams diagrams;
     final TransitionRelation relation;
     final TransitionSets transitions;
-    final ClaimSets claims;
+    final SymbolicClaims claims;
     final Saturation saturation;
 
     /// Counts each distinct input of an action once.
-    final WorkerTotals counters;
+    final WorkerTotals workerTotals;
 
-    private final long minCollection;
-    private long nextCollection;
-    private Consumer<IntConsumer> runRoots = _ -> {};
+    private final long minGcThresholdBytes;
+    private long gcThresholdBytes;
+    private Consumer<IntConsumer> rootEnumerator = _ -> {};
 
-    /// @param hosts the indexes of all hosts, from the top level down
-    /// @param poll runs regularly, and may abort the search with an exception
+    /// @param hostOrder the indexes of all hosts, from the top level down
+    /// @param pollForAbort runs regularly, and may abort the search with an exception
     public SymbolicEngine(
-            SearchContext context, List<Integer> hosts, WorkerPool pool, Runnable poll) {
+            SearchContext context,
+            List<Integer> hostOrder,
+            WorkerPool pool,
+            Runnable pollForAbort) {
         this.context = context;
-        var tables = context.tables();
-        var counter =
-                new Worker(tables, context.monitor(), new HeapSet(), context.newFindings(), false);
-        counters = new WorkerTotals(tables, context.monitor(), List.of(counter));
-        diagrams = new Diagrams(poll);
+        var transitionTables = context.transitionTables();
+        var coverageWorker =
+                new SearchWorker(
+                        transitionTables,
+                        context.claimMonitor(),
+                        new HeapFingerprintSet(),
+                        context.newFindings(),
+                        false);
+        workerTotals =
+                new WorkerTotals(transitionTables, context.claimMonitor(), List.of(coverageWorker));
+        diagrams = new DecisionDiagrams(pollForAbort);
         relation =
                 new TransitionRelation(
-                        tables,
-                        new Levels(tables, hosts),
+                        transitionTables,
+                        new DiagramLevels(transitionTables, hostOrder),
                         diagrams,
-                        row -> counter.counts().visit(row.id()));
+                        transitionRow ->
+                                coverageWorker
+                                        .coverageCounters()
+                                        .countRowVisit(transitionRow.id()));
         transitions = new TransitionSets(relation);
-        claims = new ClaimSets(tables, context.monitor(), relation, pool::share);
-        saturation = new Saturation(relation, claims::admit, this::collectIfDue);
-        long memory =
+        claims =
+                new SymbolicClaims(
+                        transitionTables, context.claimMonitor(), relation, pool::runOnAllThreads);
+        saturation = new Saturation(relation, claims::meetsConstraints, this::collectGarbageIfDue);
+        long memoryLimitBytes =
                 Math.min(
                         Runtime.getRuntime().maxMemory(),
                         context.plan().storage().memory().orElse(Long.MAX_VALUE));
-        minCollection =
-                tables.optimizations().isEager() ? 0 : Math.min(MAX_FIRST_COLLECTION, memory / 8);
-        nextCollection = minCollection;
+        minGcThresholdBytes =
+                transitionTables.optimizations().isEager()
+                        ? 0
+                        : Math.min(MAX_FIRST_GC_BYTES, memoryLimitBytes / 8);
+        gcThresholdBytes = minGcThresholdBytes;
     }
 
     /// Returns true if saturation can replace breadth-first search for this model and plan.
@@ -71,8 +87,8 @@ public final class SymbolicEngine {
     }
 
     /// Returns the work so far, which unlike time is reproducible.
-    public long work() {
-        return diagrams.work();
+    public long workUnits() {
+        return diagrams.workUnits();
     }
 
     /// Returns the first error that a step of the model has raised.
@@ -80,16 +96,16 @@ public final class SymbolicEngine {
         return relation.firstError();
     }
 
-    /// Saturates the initial states without checking claims, to measure the [#work].
-    void saturateInitialStates(int depth) {
+    /// Saturates the initial states without checking claims, to measure the [#workUnits].
+    void saturateInitialStates(int maxDepth) {
         var admittedStates =
-                context.tables().initial().stream()
-                        .filter(state -> context.monitor().admits(Arrival.at(state)));
-        var _ = saturation.close(initialSet(admittedStates.toList()), depth);
+                context.transitionTables().initial().stream()
+                        .filter(state -> context.claimMonitor().admits(Arrival.at(state)));
+        var _ = saturation.computeClosure(initialStateSet(admittedStates.toList()), maxDepth);
     }
 
     /// Returns the set of some initial states.
-    int initialSet(List<int[]> states) {
+    int initialStateSet(List<int[]> states) {
         return diagrams.setOf(
                 states.stream()
                         .map(relation.levels::encodeInitial)
@@ -98,21 +114,21 @@ public final class SymbolicEngine {
     }
 
     /// Sets the source of the sets that the current run uses.
-    void protect(Consumer<IntConsumer> roots) {
-        runRoots = roots;
+    void setGcRoots(Consumer<IntConsumer> enumerator) {
+        rootEnumerator = enumerator;
     }
 
     /// Frees unused nodes if enough have accumulated.
-    void collectIfDue() {
-        if (diagrams.bytes() > nextCollection) {
-            saturation.preserveAcross(() -> diagrams.collect(this::roots));
-            nextCollection = Math.max(minCollection, 2 * diagrams.bytes());
+    void collectGarbageIfDue() {
+        if (diagrams.memoryBytes() > gcThresholdBytes) {
+            saturation.keepCacheAcrossGc(() -> diagrams.collectGarbage(this::forEachRoot));
+            gcThresholdBytes = Math.max(minGcThresholdBytes, 2 * diagrams.memoryBytes());
         }
     }
 
-    private void roots(IntConsumer into) {
-        runRoots.accept(into);
-        claims.roots(into);
-        saturation.roots(into);
+    private void forEachRoot(IntConsumer rootConsumer) {
+        rootEnumerator.accept(rootConsumer);
+        claims.forEachRoot(rootConsumer);
+        saturation.forEachRoot(rootConsumer);
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.symbolic;
 
-import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY;
+import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY_SET;
 
-import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.search.ClaimQuery.Kind;
-import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchTotals;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -24,72 +24,77 @@ import java.util.stream.IntStream;
 /// round finds no new successor.
 public final class SymbolicRun {
     private final SymbolicEngine engine;
-    private final Diagrams diagrams;
+    private final DecisionDiagrams diagrams;
     private final boolean usesSaturation;
-    private final Replay replay;
-    private final Findings findings;
-    private final List<int[]> initial = new ArrayList<>();
+    private final PathReplayer replayer;
+    private final SearchFindings findings;
+    private final List<int[]> initialStates = new ArrayList<>();
 
     /// The states reached after each round.
-    private final IntList layers = new IntList();
+    private final IntList reachedByRound = new IntList();
 
     /// The pruned states that violate each constraint.
-    private final IntList prunedBy = new IntList();
+    private final IntList prunedByConstraint = new IntList();
 
-    private final Set<String> knownGoals;
+    private final Set<String> skippedGoalNames;
     private int reachedStates;
     private int frontier;
-    private int pruned;
-    private int clockBlocked;
-    private int maxDepth;
+    private int allPrunedStates;
+    private int allClockBlockedStates;
+    private int maxValueDepth;
     private long saturationWork;
-    private volatile Size size = new Size(BigInteger.ZERO, 0, 0, List.of(), 0);
+    private volatile Progress progress = new Progress(BigInteger.ZERO, 0, 0, List.of(), 0);
 
     /// The extent of the search after a round.
     ///
-    /// @param nodes the size of the diagram of the states
-    /// @param depth the number of breadth-first levels that the states are known to include
-    /// @param pruned the number of states that each constraint has pruned
-    /// @param clockBlocked the number of states that only the clock bound blocks
-    public record Size(
-            BigInteger states, int nodes, int depth, List<Long> pruned, long clockBlocked) {}
+    /// @param nodeCount the size of the diagram of the states
+    /// @param searchDepth the number of breadth-first levels that the states are known to include
+    /// @param prunedCounts the number of states that each constraint has pruned
+    /// @param clockBlockedCount the number of states that only the clock bound blocks
+    public record Progress(
+            BigInteger stateCount,
+            int nodeCount,
+            int searchDepth,
+            List<Long> prunedCounts,
+            long clockBlockedCount) {}
 
-    /// @param knownGoals the names of the goals that need not be searched for
-    public SymbolicRun(SymbolicEngine engine, boolean usesSaturation, Set<String> knownGoals) {
+    /// @param skippedGoalNames the names of the goals that need not be searched for
+    public SymbolicRun(
+            SymbolicEngine engine, boolean usesSaturation, Set<String> skippedGoalNames) {
         this.engine = engine;
         this.usesSaturation = usesSaturation;
-        this.knownGoals = knownGoals;
+        this.skippedGoalNames = skippedGoalNames;
         diagrams = engine.diagrams;
-        replay = new Replay(engine.context, initial);
-        findings = replay.findings();
+        replayer = new PathReplayer(engine.context, initialStates);
+        findings = replayer.findings();
     }
 
-    public boolean saturates() {
+    public boolean usesSaturation() {
         return usesSaturation;
     }
 
     /// Returns the coverage, and the pruning statistics after the last complete round.
     public SearchTotals totals() {
-        return new SymbolicTotals(engine.counters, size);
+        return new SymbolicTotals(engine.workerTotals, progress);
     }
 
-    public Findings findings() {
+    public SearchFindings findings() {
         return findings;
     }
 
     /// Returns the paths to the states that the findings refer to.
-    public Paths paths() {
-        return replay.paths();
+    public PathBuilder pathsToFindings() {
+        return replayer.pathsToFindings();
     }
 
     /// Returns the extent after the last complete round. May be called from any thread.
-    public Size size() {
-        return size;
+    public Progress progress() {
+        return progress;
     }
 
     /// Returns the bound on the depth of values in the last round.
-    public int maxDepth() {
-        return maxDepth;
+    public int maxValueDepth() {
+        return maxValueDepth;
     }
 
     /// Returns the work of the last round's saturation.
@@ -99,174 +104,189 @@ public final class SymbolicRun {
 
     /// Returns true if some reached states have not been expanded.
     public boolean hasFrontier() {
-        return frontier != EMPTY;
+        return frontier != EMPTY_SET;
     }
 
     /// Checks the initial states, and makes them the frontier.
-    public void start(List<int[]> states) {
-        engine.protect(this::roots);
-        initial.addAll(states);
+    public void start(List<int[]> startStates) {
+        engine.setGcRoots(this::forEachRoot);
+        initialStates.addAll(startStates);
         var admittedStates = new ArrayList<int[]>();
         var prunedStates = new ArrayList<int[]>();
-        replay.enter(admittedStates::add, prunedStates::add);
-        reachedStates = engine.initialSet(admittedStates);
-        pruned = engine.initialSet(prunedStates);
-        if (!findings.any()) {
-            var _ = violatingConstraints(pruned);
+        replayer.checkInitialStates(admittedStates::add, prunedStates::add);
+        reachedStates = engine.initialStateSet(admittedStates);
+        allPrunedStates = engine.initialStateSet(prunedStates);
+        if (!findings.hasViolationOrFailure()) {
+            var _ = statesViolatingConstraints(allPrunedStates);
         }
         frontier = reachedStates;
-        layers.add(reachedStates);
-        updateSize();
+        reachedByRound.add(reachedStates);
+        updateProgress();
     }
 
     /// Runs one round.
-    public void expand() {
-        engine.collectIfDue();
-        int steps = engine.transitions.from(frontier);
+    public void runRound() {
+        engine.collectGarbageIfDue();
+        int transitionSet = engine.transitions.transitionsFrom(frontier);
         var error = engine.relation.firstError();
-        int failingStates = error.isEmpty() ? EMPTY : engine.transitions.sourcesOfErrors(steps);
-        if (failingStates != EMPTY) {
-            confirmError(replay(failingStates, true), error);
+        int failingStates =
+                error.isEmpty() ? EMPTY_SET : engine.transitions.sourcesOfErrors(transitionSet);
+        if (failingStates != EMPTY_SET) {
+            recordErrorIfMissed(replayPathTo(failingStates, true), error);
             return;
         }
-        checkDeadlock(steps);
-        check(Kind.STEP, steps);
-        if (usesSaturation && findings.any()) {
+        checkDeadlock(transitionSet);
+        checkClaims(Kind.STEP, transitionSet);
+        if (usesSaturation && findings.hasViolationOrFailure()) {
             return;
         }
         int newStates =
                 diagrams.difference(
-                        engine.transitions.targets(steps), diagrams.union(reachedStates, pruned));
-        int prunedStates = violatingConstraints(newStates);
-        pruned = diagrams.union(pruned, prunedStates);
-        check(Kind.INVARIANT, prunedStates);
+                        engine.transitions.targetStates(transitionSet),
+                        diagrams.union(reachedStates, allPrunedStates));
+        int prunedStates = statesViolatingConstraints(newStates);
+        allPrunedStates = diagrams.union(allPrunedStates, prunedStates);
+        checkClaims(Kind.INVARIANT, prunedStates);
         frontier = diagrams.difference(newStates, prunedStates);
-        if (frontier != EMPTY && findings.failure().isEmpty()) {
-            addFrontier();
-            check(Kind.INVARIANT, frontier);
+        if (frontier != EMPTY_SET && findings.modelFailure().isEmpty()) {
+            addFrontierToReached();
+            checkClaims(Kind.INVARIANT, frontier);
             checkGoals();
         }
-        updateSize();
+        updateProgress();
     }
 
-    private void addFrontier() {
+    private void addFrontierToReached() {
         reachedStates = diagrams.union(reachedStates, frontier);
         if (usesSaturation) {
-            maxDepth += Math.max(1, maxDepth / 2);
-            long before = engine.work();
-            reachedStates = engine.saturation.close(reachedStates, maxDepth);
-            saturationWork = engine.work() - before;
+            maxValueDepth += Math.max(1, maxValueDepth / 2);
+            long workBefore = engine.workUnits();
+            reachedStates = engine.saturation.computeClosure(reachedStates, maxValueDepth);
+            saturationWork = engine.workUnits() - workBefore;
             frontier = reachedStates;
         }
-        layers.add(reachedStates);
+        reachedByRound.add(reachedStates);
     }
 
-    private void updateSize() {
-        var counts = IntStream.of(prunedBy.toArray()).mapToObj(this::count).toList();
-        size =
-                new Size(
-                        diagrams.count(reachedStates),
-                        diagrams.nodesOf(reachedStates),
-                        layers.size(),
-                        counts,
-                        count(clockBlocked));
+    private void updateProgress() {
+        var prunedCounts =
+                IntStream.of(prunedByConstraint.toArray()).mapToObj(this::countStates).toList();
+        progress =
+                new Progress(
+                        diagrams.countTuples(reachedStates),
+                        diagrams.countNodes(reachedStates),
+                        reachedByRound.size(),
+                        prunedCounts,
+                        countStates(allClockBlockedStates));
     }
 
-    private long count(int set) {
-        return diagrams.count(set).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+    private long countStates(int stateSet) {
+        return diagrams.countTuples(stateSet).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
     }
 
     /// Checks the invariants on states, or the step claims on transitions.
-    private void check(Kind kind, int set) {
-        boolean onSteps = kind == Kind.STEP;
-        for (var claim : engine.claims.of(kind)) {
-            if (set == EMPTY || usesSaturation && findings.any()) {
+    private void checkClaims(Kind claimKind, int statesOrTransitions) {
+        boolean isStepClaim = claimKind == Kind.STEP;
+        for (var claimCheck : engine.claims.checksOf(claimKind)) {
+            if (statesOrTransitions == EMPTY_SET
+                    || usesSaturation && findings.hasViolationOrFailure()) {
                 return;
             }
-            var result = claim.on(set);
-            if (result.throwing() != EMPTY) {
-                confirmError(replay(statesOf(result.throwing(), onSteps), onSteps), result.error());
-            } else if (result.failing() != EMPTY) {
-                var _ = replay(statesOf(result.failing(), onSteps), onSteps);
-                requireReproduced(findings.any());
+            var claimResult = claimCheck.evaluate(statesOrTransitions);
+            if (claimResult.throwingSet() != EMPTY_SET) {
+                recordErrorIfMissed(
+                        replayPathTo(statesOf(claimResult.throwingSet(), isStepClaim), isStepClaim),
+                        claimResult.error());
+            } else if (claimResult.failingSet() != EMPTY_SET) {
+                var _ = replayPathTo(statesOf(claimResult.failingSet(), isStepClaim), isStepClaim);
+                requireReproduced(findings.hasViolationOrFailure());
             }
         }
     }
 
-    private int statesOf(int set, boolean ofSteps) {
-        return ofSteps ? engine.transitions.sources(set) : set;
+    private int statesOf(int statesOrTransitions, boolean isTransitionSet) {
+        return isTransitionSet
+                ? engine.transitions.sourceStates(statesOrTransitions)
+                : statesOrTransitions;
     }
 
-    private int violatingConstraints(int states) {
-        var constraints = engine.claims.of(Kind.CONSTRAINT);
-        int violatingStates = EMPTY;
-        for (int i = 0; i < constraints.size(); i++) {
-            var result = constraints.get(i).on(states);
-            if (result.throwing() != EMPTY) {
-                confirmError(replay(result.throwing(), false), result.error());
-                return states;
+    private int statesViolatingConstraints(int stateSet) {
+        var constraintChecks = engine.claims.checksOf(Kind.CONSTRAINT);
+        int violatingStates = EMPTY_SET;
+        for (int i = 0; i < constraintChecks.size(); i++) {
+            var claimResult = constraintChecks.get(i).evaluate(stateSet);
+            if (claimResult.throwingSet() != EMPTY_SET) {
+                recordErrorIfMissed(
+                        replayPathTo(claimResult.throwingSet(), false), claimResult.error());
+                return stateSet;
             }
-            prunedBy.set(i, diagrams.union(prunedBy.getOrZero(i), result.failing()));
-            violatingStates = diagrams.union(violatingStates, result.failing());
+            prunedByConstraint.set(
+                    i, diagrams.union(prunedByConstraint.getOrZero(i), claimResult.failingSet()));
+            violatingStates = diagrams.union(violatingStates, claimResult.failingSet());
         }
         return violatingStates;
     }
 
     private void checkGoals() {
-        var goals = engine.claims.of(Kind.GOAL);
-        var names = engine.context.monitor().goalNames();
-        for (int goal = 0; goal < goals.size() && !findings.any(); goal++) {
-            if (findings.isGoalReached(goal) || knownGoals.contains(names.get(goal))) {
+        var goalChecks = engine.claims.checksOf(Kind.GOAL);
+        var goalNames = engine.context.claimMonitor().goalNames();
+        for (int goalIndex = 0;
+                goalIndex < goalChecks.size() && !findings.hasViolationOrFailure();
+                goalIndex++) {
+            if (findings.isGoalReached(goalIndex)
+                    || skippedGoalNames.contains(goalNames.get(goalIndex))) {
                 continue;
             }
-            var result = goals.get(goal).on(frontier);
-            if (result.failing() != EMPTY) {
-                var _ = replay(result.failing(), false);
-                requireReproduced(findings.isGoalReached(goal) || findings.any());
-            } else if (result.throwing() != EMPTY) {
-                long state = replay(result.throwing(), false);
-                if (!findings.isGoalReached(goal)) {
-                    confirmError(state, result.error());
+            var claimResult = goalChecks.get(goalIndex).evaluate(frontier);
+            if (claimResult.failingSet() != EMPTY_SET) {
+                var _ = replayPathTo(claimResult.failingSet(), false);
+                requireReproduced(
+                        findings.isGoalReached(goalIndex) || findings.hasViolationOrFailure());
+            } else if (claimResult.throwingSet() != EMPTY_SET) {
+                long stateId = replayPathTo(claimResult.throwingSet(), false);
+                if (!findings.isGoalReached(goalIndex)) {
+                    recordErrorIfMissed(stateId, claimResult.error());
                 }
             }
         }
     }
 
-    private void checkDeadlock(int steps) {
+    private void checkDeadlock(int transitionSet) {
         if (!engine.context.plan().deadlock()) {
             return;
         }
-        int withoutSuccessors =
-                diagrams.difference(frontier, engine.transitions.sourcesOfSteps(steps));
-        for (var finalClaim : engine.claims.of(Kind.FINAL)) {
-            var result = finalClaim.on(withoutSuccessors);
-            if (result.throwing() != EMPTY) {
-                confirmError(replay(result.throwing(), true), result.error());
+        int terminalStates =
+                diagrams.difference(frontier, engine.transitions.sourcesOfNonFaults(transitionSet));
+        for (var finalClaim : engine.claims.checksOf(Kind.FINAL)) {
+            var claimResult = finalClaim.evaluate(terminalStates);
+            if (claimResult.throwingSet() != EMPTY_SET) {
+                recordErrorIfMissed(
+                        replayPathTo(claimResult.throwingSet(), true), claimResult.error());
                 return;
             }
-            withoutSuccessors = result.failing();
+            terminalStates = claimResult.failingSet();
         }
-        withoutSuccessors = diagrams.difference(withoutSuccessors, clockBlocked);
-        int clockBlockedStates = blockedByClocks(withoutSuccessors);
-        clockBlocked = diagrams.union(clockBlocked, clockBlockedStates);
-        int deadlockedStates = diagrams.difference(withoutSuccessors, clockBlockedStates);
-        if (deadlockedStates != EMPTY) {
-            var _ = replay(deadlockedStates, true);
-            requireReproduced(findings.any());
+        terminalStates = diagrams.difference(terminalStates, allClockBlockedStates);
+        int clockBlockedStates = statesBlockedByClocks(terminalStates);
+        allClockBlockedStates = diagrams.union(allClockBlockedStates, clockBlockedStates);
+        int deadlockedStates = diagrams.difference(terminalStates, clockBlockedStates);
+        if (deadlockedStates != EMPTY_SET) {
+            var _ = replayPathTo(deadlockedStates, true);
+            requireReproduced(findings.hasViolationOrFailure());
         }
     }
 
     /// Returns those states without successors that are only waiting for time to pass: a later
     /// clock tick would enable an action.
-    private int blockedByClocks(int withoutSuccessors) {
-        var tables = engine.context.tables();
+    private int statesBlockedByClocks(int terminalStates) {
+        var transitionTables = engine.context.transitionTables();
         var clockBlockedStates = new ArrayList<int[]>();
-        if (tables.instance().setup().faults().clocks().isPresent()) {
-            diagrams.forEach(
-                    withoutSuccessors,
+        if (transitionTables.instance().setup().faults().clocks().isPresent()) {
+            diagrams.forEachTuple(
+                    terminalStates,
                     state -> {
-                        diagrams.spend(StepGroup.EVALUATION);
-                        if (tables.waitsForClocks(engine.relation.levels.decode(state))) {
+                        diagrams.countWork(StepGroup.WORK_PER_EVALUATION);
+                        if (transitionTables.waitsForClocks(engine.relation.levels.decode(state))) {
                             clockBlockedStates.add(state);
                         }
                     });
@@ -277,34 +297,38 @@ public final class SymbolicRun {
     /// Replays a path to one of the given states with the explicit-state engine. Returns the
     /// number that identifies the last expanded state.
     ///
-    /// @param expandsLast whether to expand the path's final state too, because the violation
+    /// @param expandsLastState whether to expand the path's final state too, because the violation
     /// or error is in one of its outgoing steps
-    private long replay(int states, boolean expandsLast) {
-        var path = new BackwardSearch(engine.relation, engine.transitions, layers).pathInto(states);
+    private long replayPathTo(int stateSet, boolean expandsLastState) {
+        var path =
+                new BackwardSearch(engine.relation, engine.transitions, reachedByRound)
+                        .pathInto(stateSet);
         // In a breadth-first round, the findings of all claims compete as in the explicit search.
-        return replay.follow(
-                expandsLast ? path : path.subList(0, path.size() - 1), !usesSaturation);
+        return replayer.replayPath(
+                expandsLastState ? path : path.subList(0, path.size() - 1), !usesSaturation);
     }
 
     /// Records a model error that the symbolic search found, unless the explicit-state replay
     /// already reported a finding. The replay can miss the error if an action is
     /// nondeterministic.
-    private void confirmError(long state, Optional<Mistake> error) {
-        if (!findings.any()) {
-            findings.failed(new Findings.Failure(error.orElseThrow(), state, -1));
+    private void recordErrorIfMissed(long stateId, Optional<Mistake> error) {
+        if (!findings.hasViolationOrFailure()) {
+            findings.recordFailure(
+                    new SearchFindings.ModelFailure(error.orElseThrow(), stateId, -1));
         }
     }
 
-    private static void requireReproduced(boolean reproduced) {
-        if (!reproduced) {
+    private static void requireReproduced(boolean wasReproduced) {
+        if (!wasReproduced) {
             throw new IllegalStateException(
                     "a result of the symbolic search did not recur when its trace was replayed");
         }
     }
 
-    private void roots(IntConsumer into) {
-        layers.forEach(into);
-        prunedBy.forEach(into);
-        IntStream.of(reachedStates, frontier, pruned, clockBlocked).forEach(into);
+    private void forEachRoot(IntConsumer rootConsumer) {
+        reachedByRound.forEach(rootConsumer);
+        prunedByConstraint.forEach(rootConsumer);
+        IntStream.of(reachedStates, frontier, allPrunedStates, allClockBlockedStates)
+                .forEach(rootConsumer);
     }
 }

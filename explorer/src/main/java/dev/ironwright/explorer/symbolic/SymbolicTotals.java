@@ -6,23 +6,26 @@ import dev.ironwright.explorer.search.SearchTotals;
 import dev.ironwright.explorer.search.WorkerTotals;
 
 /// The coverage and pruning statistics of a symbolic search.
-record SymbolicTotals(WorkerTotals counters, SymbolicRun.Size size) implements SearchTotals {
+record SymbolicTotals(WorkerTotals workerTotals, SymbolicRun.Progress progress)
+        implements SearchTotals {
     @Override
     public Coverage coverage() {
-        return counters.coverage();
+        return workerTotals.coverage();
     }
 
     @Override
-    public long stopped() {
-        return size.clockBlocked();
+    public long clockBlockedStateCount() {
+        return progress.clockBlockedCount();
     }
 
     @Override
-    public Edge.LeftOut leftOut(int constraint) {
-        int index = counters.monitor().constraints().indexOf(constraint);
+    public Edge.LeftOut statesPrunedBy(int claimIndex) {
+        int constraintIndex = workerTotals.claimMonitor().constraints().indexOf(claimIndex);
         return new Edge.LeftOut(
-                counters.tables().instance().model().claims().get(constraint).name(),
-                index < size.pruned().size() ? size.pruned().get(index) : 0,
+                workerTotals.transitionTables().instance().model().claims().get(claimIndex).name(),
+                constraintIndex < progress.prunedCounts().size()
+                        ? progress.prunedCounts().get(constraintIndex)
+                        : 0,
                 false);
     }
 }

@@ -16,48 +16,57 @@ import java.util.stream.Stream;
 
 /// The transition relation of a model in symbolic form, with the diagrams that it applies to.
 final class TransitionRelation {
-    final Diagrams diagrams;
-    final Levels levels;
-    final Effects effects;
-    final Contexts contexts;
-    final Splitter splitter;
+    final DecisionDiagrams diagrams;
+    final DiagramLevels levels;
+    final TransitionEffects effects;
+    final PathContexts contexts;
+    final InputPartitioner partitioner;
 
     /// The index of the ghost variables' level, or -1.
     final int ghostLevel;
 
     private final StepGroup[] groups;
-    private final StepGroup[][] byPivot;
+    private final StepGroup[][] groupsByFirstLevel;
     private Optional<Mistake> firstError = Optional.empty();
 
-    /// @param onRow receives each row that a reachable state uses
-    TransitionRelation(Tables tables, Levels levels, Diagrams diagrams, Consumer<Row> onRow) {
+    /// @param onTransitionRow receives each row that a reachable state uses
+    TransitionRelation(
+            Tables transitionTables,
+            DiagramLevels levels,
+            DecisionDiagrams diagrams,
+            Consumer<Row> onTransitionRow) {
         this.diagrams = diagrams;
         this.levels = levels;
-        effects = new Effects(tables, levels, this::record);
-        ghostLevel = levels.indexOf(tables.ghostSlot());
-        var learning = new StepGroup.Learning(levels, diagrams, effects, onRow, this::record);
-        var buffer = new int[tables.width()];
+        effects = new TransitionEffects(transitionTables, levels, this::recordError);
+        ghostLevel = levels.levelOfSlot(transitionTables.ghostSlot());
+        var services =
+                new StepGroup.SharedServices(
+                        levels, diagrams, effects, onTransitionRow, this::recordError);
+        var scratchState = new int[transitionTables.width()];
         var stepGroups = new ArrayList<StepGroup>();
-        for (var source : tables.rowSources()) {
-            if (source.input() instanceof StepInput.Delivery it && it.actions().length == 0) {
+        for (var rowSource : transitionTables.rowSources()) {
+            if (rowSource.input() instanceof StepInput.PacketDelivery delivery
+                    && delivery.actions().length == 0) {
                 continue;
             }
-            var inputs = new StepInputs(tables, levels, source, buffer);
-            stepGroups.add(new StepGroup(stepGroups.size(), tables, source, inputs, learning));
+            var inputs = new StepInputs(transitionTables, levels, rowSource, scratchState);
+            stepGroups.add(
+                    new StepGroup(
+                            stepGroups.size(), transitionTables, rowSource, inputs, services));
         }
         groups = stepGroups.toArray(StepGroup[]::new);
-        byPivot = new StepGroup[levels.size()][];
+        groupsByFirstLevel = new StepGroup[levels.size()][];
         Arrays.setAll(
-                byPivot,
+                groupsByFirstLevel,
                 level ->
                         stepGroups.stream()
-                                .filter(it -> it.pivot == level)
+                                .filter(delivery -> delivery.firstChangedLevel == level)
                                 .toArray(StepGroup[]::new));
-        contexts = new Contexts(groups, levels.size(), diagrams);
-        splitter = new Splitter(diagrams, levels.size());
+        contexts = new PathContexts(groups, levels.size(), diagrams);
+        partitioner = new InputPartitioner(diagrams, levels.size());
     }
 
-    private void record(MistakeException error) {
+    private void recordError(MistakeException error) {
         firstError = firstError.or(() -> Optional.of(error.mistake()));
     }
 
@@ -68,19 +77,19 @@ final class TransitionRelation {
 
     /// Returns the groups whose first changed level is the given one.
     StepGroup[] groupsAt(int level) {
-        return byPivot[level];
+        return groupsByFirstLevel[level];
     }
 
     /// Returns the first level from which on no group has its pivot.
-    int passiveLevel() {
-        return Stream.of(groups).mapToInt(group -> group.pivot + 1).max().orElse(0);
+    int firstPassiveLevel() {
+        return Stream.of(groups).mapToInt(group -> group.firstChangedLevel + 1).max().orElse(0);
     }
 
     /// Returns the distinct sets of levels that one transition may change.
-    List<BitSet> changedLevels() {
+    List<BitSet> changedLevelSets() {
         return Stream.of(groups)
-                .filter(group -> !group.isIdle())
-                .map(StepGroup::changed)
+                .filter(group -> !group.hasUnusedChannel())
+                .map(StepGroup::changedLevels)
                 .distinct()
                 .toList();
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.symbolic;
 
-import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY;
+import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY_SET;
 import static dev.ironwright.explorer.symbolic.NodeTable.child;
 import static dev.ironwright.explorer.symbolic.NodeTable.label;
 
@@ -9,10 +9,10 @@ import dev.ironwright.explorer.ids.PairMap;
 /// Computes the set of all transitions from a set of states, and converts it back to states.
 final class TransitionSets {
     private final TransitionRelation relation;
-    private final Diagrams diagrams;
-    private final Firing firing;
-    private final Diagrams.Cache transitions;
-    private final Diagrams.Cache relabelCache;
+    private final DecisionDiagrams diagrams;
+    private final TransitionFiring firing;
+    private final DecisionDiagrams.OperationCache transitionCache;
+    private final DecisionDiagrams.OperationCache relabelCache;
 
     private enum Relabelling {
         SOURCE,
@@ -20,14 +20,21 @@ final class TransitionSets {
         SOURCE_OF_STEP,
         WITHOUT_ERROR;
 
-        int of(Level level, int move) {
+        int relabelMove(DiagramLevel level, int moveLabel) {
             return switch (this) {
-                case SOURCE -> level.before(move);
+                case SOURCE -> level.sourceOf(moveLabel);
                 case TARGET ->
-                        level.kind(move) == Level.Kind.ERROR ? Firing.OMITTED : level.after(move);
+                        level.moveKindOf(moveLabel) == DiagramLevel.MoveKind.ERROR
+                                ? TransitionFiring.NO_LABEL
+                                : level.targetOf(moveLabel);
                 case SOURCE_OF_STEP ->
-                        level.kind(move) == Level.Kind.STEP ? level.before(move) : Firing.OMITTED;
-                case WITHOUT_ERROR -> level.kind(move) == Level.Kind.ERROR ? Firing.OMITTED : move;
+                        level.moveKindOf(moveLabel) == DiagramLevel.MoveKind.STEP
+                                ? level.sourceOf(moveLabel)
+                                : TransitionFiring.NO_LABEL;
+                case WITHOUT_ERROR ->
+                        level.moveKindOf(moveLabel) == DiagramLevel.MoveKind.ERROR
+                                ? TransitionFiring.NO_LABEL
+                                : moveLabel;
             };
         }
     }
@@ -35,51 +42,53 @@ final class TransitionSets {
     TransitionSets(TransitionRelation relation) {
         this.relation = relation;
         diagrams = relation.diagrams;
-        firing = new Firing(relation, (_, move) -> move, true);
-        transitions = diagrams.newCache();
+        firing = new TransitionFiring(relation, (_, moveLabel) -> moveLabel, true);
+        transitionCache = diagrams.newCache();
         relabelCache = diagrams.newCache();
     }
 
     /// Returns all transitions from the given states, including those that change nothing.
-    int from(int states) {
-        return from(states, 0, 0);
+    int transitionsFrom(int stateSet) {
+        return transitionsFrom(stateSet, 0, 0);
     }
 
-    private int from(int node, int level, int context) {
+    private int transitionsFrom(int node, int level, int contextId) {
         if (level == relation.levels.size()) {
-            return EMPTY;
+            return EMPTY_SET;
         }
-        int cachedResult = transitions.get(context, node);
+        int cachedResult = transitionCache.get(contextId, node);
         if (cachedResult != PairMap.ABSENT) {
             return cachedResult;
         }
-        var result = diagrams.builder();
-        Firing.Sink sink = result::add;
+        var nodeBuilder = diagrams.builder();
+        TransitionFiring.EdgeSink sink = nodeBuilder::addEdge;
         for (long edge : diagrams.edges(node)) {
-            int value = label(edge);
-            int childContext = relation.contexts.below(context, level, value);
-            result.add(value, from(child(edge), level + 1, childContext));
-            firing.fire(level, context, value, child(edge), sink);
+            int valueLabel = label(edge);
+            int childContext = relation.contexts.childContext(contextId, level, valueLabel);
+            nodeBuilder.addEdge(valueLabel, transitionsFrom(child(edge), level + 1, childContext));
+            firing.fireAtEdge(level, contextId, valueLabel, child(edge), sink);
         }
-        return transitions.put(context, node, result.build());
+        return transitionCache.put(contextId, node, nodeBuilder.build());
     }
 
-    int sources(int set) {
-        return relabel(Relabelling.SOURCE, set, 0);
+    int sourceStates(int transitionSet) {
+        return relabel(Relabelling.SOURCE, transitionSet, 0);
     }
 
-    int targets(int set) {
-        return relabel(Relabelling.TARGET, set, 0);
+    int targetStates(int transitionSet) {
+        return relabel(Relabelling.TARGET, transitionSet, 0);
     }
 
     /// Returns the sources of the transitions that are not faults.
-    int sourcesOfSteps(int set) {
-        return relabel(Relabelling.SOURCE_OF_STEP, set, 0);
+    int sourcesOfNonFaults(int transitionSet) {
+        return relabel(Relabelling.SOURCE_OF_STEP, transitionSet, 0);
     }
 
     /// Returns the sources of the transitions in which the model fails.
-    int sourcesOfErrors(int set) {
-        return sources(diagrams.difference(set, relabel(Relabelling.WITHOUT_ERROR, set, 0)));
+    int sourcesOfErrors(int transitionSet) {
+        return sourceStates(
+                diagrams.difference(
+                        transitionSet, relabel(Relabelling.WITHOUT_ERROR, transitionSet, 0)));
     }
 
     @SuppressWarnings("EnumOrdinal")
@@ -91,13 +100,13 @@ final class TransitionSets {
         if (cachedResult != PairMap.ABSENT) {
             return cachedResult;
         }
-        var result = diagrams.builder();
+        var nodeBuilder = diagrams.builder();
         for (long edge : diagrams.edges(node)) {
-            int label = relabelling.of(relation.levels.get(level), label(edge));
-            if (label != Firing.OMITTED) {
-                result.add(label, relabel(relabelling, child(edge), level + 1));
+            int label = relabelling.relabelMove(relation.levels.get(level), label(edge));
+            if (label != TransitionFiring.NO_LABEL) {
+                nodeBuilder.addEdge(label, relabel(relabelling, child(edge), level + 1));
             }
         }
-        return relabelCache.put(relabelling.ordinal(), node, result.build());
+        return relabelCache.put(relabelling.ordinal(), node, nodeBuilder.build());
     }
 }

@@ -16,36 +16,36 @@ import java.util.Set;
 public final class CanonicalStates {
 
     private final Symmetry symmetry;
-    private final Tables tables;
-    private final InterchangeableValues interchangeable;
-    private final Colours colours;
-    private int[][] states;
-    private long[][] coloursOf;
-    private int[] scratch;
+    private final Tables transitionTables;
+    private final InterchangeableValues interchangeableValues;
+    private final ColourRefinement colourRefinement;
+    private int[][] statesByDepth;
+    private long[][] coloursByDepth;
+    private int[] scratchState;
     private final Permutation permutation = new Permutation();
     private final Permutation bestPermutation = new Permutation();
     private final int[] bestState;
     private long bestFingerprint;
-    private boolean hasBest;
+    private boolean hasBestState;
 
     CanonicalStates(Symmetry symmetry) {
         this.symmetry = symmetry;
-        tables = symmetry.tables();
-        interchangeable = symmetry.points();
-        colours = new Colours(symmetry);
-        states = new int[1][tables.width()];
-        coloursOf = new long[1][interchangeable.size()];
-        scratch = new int[tables.width()];
-        bestState = new int[tables.width()];
+        transitionTables = symmetry.transitionTables();
+        interchangeableValues = symmetry.interchangeableValues();
+        colourRefinement = new ColourRefinement(symmetry);
+        statesByDepth = new int[1][transitionTables.width()];
+        coloursByDepth = new long[1][interchangeableValues.size()];
+        scratchState = new int[transitionTables.width()];
+        bestState = new int[transitionTables.width()];
     }
 
     /// Canonicalizes a state, and returns the representative's fingerprint.
     public long find(int[] state) {
-        System.arraycopy(state, 0, states[0], 0, tables.slots());
-        colours.begin(coloursOf[0]);
+        System.arraycopy(state, 0, statesByDepth[0], 0, transitionTables.slots());
+        colourRefinement.assignInitialColours(coloursByDepth[0]);
         permutation.truncate(0);
-        hasBest = false;
-        var _ = explore(0, Set.of());
+        hasBestState = false;
+        var _ = searchSubtree(0, Set.of());
         return bestFingerprint;
     }
 
@@ -64,116 +64,130 @@ public final class CanonicalStates {
     ///
     /// @param searchedHashes the first-leaf hashes of the sibling subtrees. A subtree with one
     /// of these hashes is symmetric to a searched sibling, and is skipped.
-    private long explore(int depth, Set<Long> searchedHashes) {
-        colours.refine(states[depth], coloursOf[depth]);
-        sort(depth);
-        int classStart = firstAmbiguousClass(depth);
-        if (classStart < 0) {
+    private long searchSubtree(int depth, Set<Long> searchedHashes) {
+        colourRefinement.refine(statesByDepth[depth], coloursByDepth[depth]);
+        sortByColour(depth);
+        int colourClassStart = firstAmbiguousColourClass(depth);
+        if (colourClassStart < 0) {
             return visitLeaf(depth);
         }
         var siblingHashes = new HashSet<Long>();
-        long first = 0;
-        int length = permutation.length();
-        int end = endOfClass(coloursOf[depth], classStart);
-        for (int point = classStart; point < end; point++) {
-            if (point > classStart && symmetry.exchange(point - 1).fixes(states[depth])) {
+        long firstLeafHash = 0;
+        int permutationLength = permutation.swapCount();
+        int colourClassEnd = endOfColourClass(coloursByDepth[depth], colourClassStart);
+        for (int elementIndex = colourClassStart; elementIndex < colourClassEnd; elementIndex++) {
+            if (elementIndex > colourClassStart
+                    && symmetry.exchange(elementIndex - 1).fixes(statesByDepth[depth])) {
                 continue;
             }
-            distinguish(depth, point);
+            individualise(depth, elementIndex);
             long leafHash =
-                    explore(depth + 1, point == classStart ? searchedHashes : siblingHashes);
-            permutation.truncate(length);
-            if (point == classStart) {
-                first = leafHash;
+                    searchSubtree(
+                            depth + 1,
+                            elementIndex == colourClassStart ? searchedHashes : siblingHashes);
+            permutation.truncate(permutationLength);
+            if (elementIndex == colourClassStart) {
+                firstLeafHash = leafHash;
                 if (searchedHashes.contains(leafHash)) {
                     return leafHash;
                 }
             }
             siblingHashes.add(leafHash);
         }
-        return first;
+        return firstLeafHash;
     }
 
     /// Sorts each group of interchangeable hosts or values by colour (a permutation-invariant
     /// hash), and permutes the state accordingly.
-    private void sort(int depth) {
-        var colour = coloursOf[depth];
-        for (int point = 1; point < colour.length; point++) {
-            int index = point - 1;
+    private void sortByColour(int depth) {
+        var elementColours = coloursByDepth[depth];
+        for (int elementIndex = 1; elementIndex < elementColours.length; elementIndex++) {
+            int index = elementIndex - 1;
             while (index >= 0
-                    && interchangeable.exchanges(index)
-                    && colour[index] > colour[index + 1]) {
-                exchange(depth, index);
+                    && interchangeableValues.canSwapWithNext(index)
+                    && elementColours[index] > elementColours[index + 1]) {
+                swapWithNext(depth, index);
                 index--;
             }
         }
     }
 
-    private void exchange(int depth, int point) {
-        symmetry.exchange(point).of(states[depth], scratch);
-        var before = states[depth];
-        states[depth] = scratch;
-        scratch = before;
-        var colour = coloursOf[depth];
-        long swappedColour = colour[point];
-        colour[point] = colour[point + 1];
-        colour[point + 1] = swappedColour;
-        permutation.add(point);
+    private void swapWithNext(int depth, int elementIndex) {
+        symmetry.exchange(elementIndex).of(statesByDepth[depth], scratchState);
+        var stateBefore = statesByDepth[depth];
+        statesByDepth[depth] = scratchState;
+        scratchState = stateBefore;
+        var elementColours = coloursByDepth[depth];
+        long swappedColour = elementColours[elementIndex];
+        elementColours[elementIndex] = elementColours[elementIndex + 1];
+        elementColours[elementIndex + 1] = swappedColour;
+        permutation.addSwap(elementIndex);
     }
 
     /// Finds the first run of equally coloured hosts or values in which swapping two members
     /// changes the state. Returns the index at which the run starts, or -1 if there is none.
-    private int firstAmbiguousClass(int depth) {
-        var colour = coloursOf[depth];
-        for (int point = 0; point + 1 < colour.length; point++) {
-            if (sameColour(colour, point) && !symmetry.exchange(point).fixes(states[depth])) {
-                int first = point;
-                while (first > 0 && sameColour(colour, first - 1)) {
-                    first--;
+    private int firstAmbiguousColourClass(int depth) {
+        var elementColours = coloursByDepth[depth];
+        for (int elementIndex = 0; elementIndex + 1 < elementColours.length; elementIndex++) {
+            if (hasSameColourAsNext(elementColours, elementIndex)
+                    && !symmetry.exchange(elementIndex).fixes(statesByDepth[depth])) {
+                int colourClassStart = elementIndex;
+                while (colourClassStart > 0
+                        && hasSameColourAsNext(elementColours, colourClassStart - 1)) {
+                    colourClassStart--;
                 }
-                return first;
+                return colourClassStart;
             }
         }
         return -1;
     }
 
-    private boolean sameColour(long[] colour, int point) {
-        return interchangeable.exchanges(point) && colour[point] == colour[point + 1];
+    private boolean hasSameColourAsNext(long[] elementColours, int elementIndex) {
+        return interchangeableValues.canSwapWithNext(elementIndex)
+                && elementColours[elementIndex] == elementColours[elementIndex + 1];
     }
 
-    private int endOfClass(long[] colour, int classStart) {
-        int last = classStart;
-        while (sameColour(colour, last)) {
-            last++;
+    private int endOfColourClass(long[] elementColours, int colourClassStart) {
+        int lastIndex = colourClassStart;
+        while (hasSameColourAsNext(elementColours, lastIndex)) {
+            lastIndex++;
         }
-        return last + 1;
+        return lastIndex + 1;
     }
 
     /// Copies the state and its colouring to the next depth of the search tree. In the copy,
-    /// gives the host or value at index `point` a unique colour.
-    private void distinguish(int depth, int point) {
-        if (depth + 1 == states.length) {
-            states = Arrays.copyOf(states, depth + 2);
-            states[depth + 1] = new int[tables.width()];
-            coloursOf = Arrays.copyOf(coloursOf, depth + 2);
-            coloursOf[depth + 1] = new long[interchangeable.size()];
+    /// gives the host or value at index `elementIndex` a unique colour.
+    private void individualise(int depth, int elementIndex) {
+        if (depth + 1 == statesByDepth.length) {
+            statesByDepth = Arrays.copyOf(statesByDepth, depth + 2);
+            statesByDepth[depth + 1] = new int[transitionTables.width()];
+            coloursByDepth = Arrays.copyOf(coloursByDepth, depth + 2);
+            coloursByDepth[depth + 1] = new long[interchangeableValues.size()];
         }
-        System.arraycopy(states[depth], 0, states[depth + 1], 0, tables.slots());
-        System.arraycopy(coloursOf[depth], 0, coloursOf[depth + 1], 0, interchangeable.size());
-        colours.distinguish(coloursOf[depth + 1], point);
+        System.arraycopy(
+                statesByDepth[depth], 0, statesByDepth[depth + 1], 0, transitionTables.slots());
+        System.arraycopy(
+                coloursByDepth[depth],
+                0,
+                coloursByDepth[depth + 1],
+                0,
+                interchangeableValues.size());
+        colourRefinement.individualise(coloursByDepth[depth + 1], elementIndex);
     }
 
     /// Handles a leaf of the search tree: keeps its state as the canonical representative if
     /// its fingerprint is the smallest so far. Returns a hash of the leaf.
     private long visitLeaf(int depth) {
-        var state = states[depth];
-        long fingerprint = tables.fingerprint(state);
-        if (!hasBest || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
-            hasBest = true;
+        var state = statesByDepth[depth];
+        long fingerprint = transitionTables.fingerprint(state);
+        if (!hasBestState || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
+            hasBestState = true;
             bestFingerprint = fingerprint;
-            System.arraycopy(state, 0, bestState, 0, tables.slots());
+            System.arraycopy(state, 0, bestState, 0, transitionTables.slots());
             bestPermutation.copyFrom(permutation);
         }
-        return depth == 0 ? fingerprint : colours.leafHash(fingerprint, coloursOf[depth]);
+        return depth == 0
+                ? fingerprint
+                : colourRefinement.leafHash(fingerprint, coloursByDepth[depth]);
     }
 }

@@ -24,32 +24,32 @@ record CollectionOrder(Network network) {
                     .thenComparing(Packet::destination);
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Object of(Object renamedValue) {
+    Object restoreOrder(Object renamedValue) {
         return switch (renamedValue) {
-            case Inbox inbox -> new Inbox(inbox.host(), packets(inbox.packets()));
-            case Packets packets -> new Packets(packets(packets.all()));
-            case PacketCopies copies -> new PacketCopies(packets(copies.all()));
-            case Hosts hosts -> new Hosts(hosts(hosts.all()));
+            case Inbox inbox -> new Inbox(inbox.host(), sortPackets(inbox.packets()));
+            case Packets packets -> new Packets(sortPackets(packets.all()));
+            case PacketCopies copies -> new PacketCopies(sortPackets(copies.all()));
+            case Hosts hosts -> new Hosts(sortHosts(hosts.all()));
             default -> renamedValue;
         };
     }
 
     /// Sorts packets into the order in which claims and actions receive them.
-    List<Packet<?>> packets(List<Packet<?>> packets) {
-        var order =
+    List<Packet<?>> sortPackets(List<Packet<?>> packets) {
+        var packetOrder =
                 network.ordered()
                         ? BY_ENDPOINTS
                         : BY_ENDPOINTS.thenComparingLong(packet -> StableHash.of(packet.message()));
-        return packets.stream().sorted(order).toList();
+        return packets.stream().sorted(packetOrder).toList();
     }
 
     /// Sorts the hosts of each role by index, keeping the order of the roles.
-    List<At<?>> hosts(List<At<?>> hosts) {
-        var roles = hosts.stream().map(at -> at.id().role()).distinct().toList();
+    List<At<?>> sortHosts(List<At<?>> hosts) {
+        var roles = hosts.stream().map(host -> host.id().role()).distinct().toList();
         return hosts.stream()
                 .sorted(
-                        Comparator.comparingInt((At<?> at) -> roles.indexOf(at.id().role()))
-                                .thenComparingInt(at -> at.id().index()))
+                        Comparator.comparingInt((At<?> host) -> roles.indexOf(host.id().role()))
+                                .thenComparingInt(host -> host.id().index()))
                 .toList();
     }
 }

@@ -20,49 +20,49 @@ import java.util.stream.IntStream;
 /// list is a contiguous *block* of *points*, and swaps of adjacent points generate all
 /// permutations of a block.
 ///
-/// @param points the hosts and values, ordered by block
-/// @param blocks the block of each point
-/// @param numbers the index of each point
-/// @param kinds the classes of the points
+/// @param elements the hosts and values, ordered by block
+/// @param groupOfElement the block of each point
+/// @param indexByElement the index of each point
+/// @param elementClasses the classes of the points
 record InterchangeableValues(
-        ImmutableList<Object> points,
-        ImmutableIntArray blocks,
-        Map<Object, Integer> numbers,
-        Set<Class<?>> kinds) {
+        ImmutableList<Object> elements,
+        ImmutableIntArray groupOfElement,
+        Map<Object, Integer> indexByElement,
+        Set<Class<?>> elementClasses) {
 
     /// Returns the interchangeable hosts and values of an instance.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if one is declared twice
     static InterchangeableValues of(Instance instance) {
-        var points = new ArrayList<Object>();
-        var blocks = ImmutableIntArray.builder();
-        int block = 0;
+        var elements = new ArrayList<Object>();
+        var groupOfElement = ImmutableIntArray.builder();
+        int groupIndex = 0;
         for (var symmetry : instance.setup().symmetries()) {
-            for (var point : pointsOf(symmetry, instance)) {
-                points.add(point);
-                blocks.add(block);
+            for (var element : elementsOf(symmetry, instance)) {
+                elements.add(element);
+                groupOfElement.add(groupIndex);
             }
-            block++;
+            groupIndex++;
         }
-        rejectDuplicates(points, instance);
-        var numbers = ImmutableMap.<Object, Integer>builder();
-        IntStream.range(0, points.size()).forEach(i -> numbers.put(points.get(i), i));
+        rejectDuplicates(elements, instance);
+        var indexByElement = ImmutableMap.<Object, Integer>builder();
+        IntStream.range(0, elements.size()).forEach(i -> indexByElement.put(elements.get(i), i));
         return new InterchangeableValues(
-                ImmutableList.copyOf(points),
-                blocks.build(),
-                numbers.buildOrThrow(),
-                points.stream().map(Object::getClass).collect(Collectors.toSet()));
+                ImmutableList.copyOf(elements),
+                groupOfElement.build(),
+                indexByElement.buildOrThrow(),
+                elements.stream().map(Object::getClass).collect(Collectors.toSet()));
     }
 
-    private static List<?> pointsOf(Setup.Symmetry symmetry, Instance instance) {
+    private static List<?> elementsOf(Setup.Symmetry symmetry, Instance instance) {
         return switch (symmetry) {
             case Setup.Symmetry.OfValues(var values) -> values;
-            case Setup.Symmetry.OfHosts(var state) -> {
+            case Setup.Symmetry.OfHosts(var stateClass) -> {
                 var role =
                         instance.setup().roles().stream()
-                                .filter(each -> each.state() == state)
+                                .filter(candidateRole -> candidateRole.state() == stateClass)
                                 .findFirst()
-                                .orElseThrow(() -> noSuchRole(state, instance));
+                                .orElseThrow(() -> noSuchRoleError(stateClass, instance));
                 yield IntStream.range(0, role.hosts())
                         .mapToObj(i -> new HostId(role.name(), i))
                         .toList();
@@ -70,51 +70,59 @@ record InterchangeableValues(
         };
     }
 
-    private static RuntimeException noSuchRole(Class<?> state, Instance instance) {
+    private static RuntimeException noSuchRoleError(Class<?> stateClass, Instance instance) {
         return Mistake.malformed(
                 instance.model().type(),
                 "%s is declared symmetric but is not a role; the roles are %s"
                         .formatted(
-                                state.getSimpleName(),
+                                stateClass.getSimpleName(),
                                 instance.setup().roles().stream()
                                         .map(role -> role.state().getSimpleName())
                                         .toList()),
                 "Pass the same class to `symmetric` as to `hosts`.");
     }
 
-    private static void rejectDuplicates(List<Object> points, Instance instance) {
-        for (int i = 0; i < points.size(); i++) {
-            if (points.indexOf(points.get(i)) < i) {
+    private static void rejectDuplicates(List<Object> elements, Instance instance) {
+        for (int i = 0; i < elements.size(); i++) {
+            if (elements.indexOf(elements.get(i)) < i) {
                 throw Mistake.malformed(
                         instance.model().type(),
-                        "symmetry is declared twice for " + points.get(i),
+                        "symmetry is declared twice for " + elements.get(i),
                         "Call `.symmetric(…)` once for each role or list of values.");
             }
         }
     }
 
     int size() {
-        return points.size();
+        return elements.size();
     }
 
     /// Returns true if this point and the next belong to the same block.
-    boolean exchanges(int point) {
-        return point + 1 < size() && blocks.get(point) == blocks.get(point + 1);
+    boolean canSwapWithNext(int elementIndex) {
+        return elementIndex + 1 < size()
+                && groupOfElement.get(elementIndex) == groupOfElement.get(elementIndex + 1);
     }
 
     /// Returns the points that can be swapped with their successor. Each swap is a generator
     /// of the group.
-    ImmutableIntArray generators() {
-        return ImmutableIntArray.copyOf(IntStream.range(0, size()).filter(this::exchanges));
+    ImmutableIntArray generatorIndexes() {
+        return ImmutableIntArray.copyOf(IntStream.range(0, size()).filter(this::canSwapWithNext));
     }
 
     /// Returns the index of a host or value, or -1 if it is not interchangeable.
-    int number(Object value) {
-        return kinds.contains(value.getClass()) ? numbers.getOrDefault(value, -1) : -1;
+    int indexOf(Object value) {
+        return elementClasses.contains(value.getClass())
+                ? indexByElement.getOrDefault(value, -1)
+                : -1;
     }
 
     /// Returns the renaming that swaps a point with the next one.
-    Renaming exchange(int point, Set<Class<?>> bounds, CollectionOrder order) {
-        return Renaming.exchange(points.get(point), points.get(point + 1), bounds, order);
+    SymmetryRenaming swapWithNext(
+            int elementIndex, Set<Class<?>> boundsClasses, CollectionOrder collectionOrder) {
+        return SymmetryRenaming.swapping(
+                elements.get(elementIndex),
+                elements.get(elementIndex + 1),
+                boundsClasses,
+                collectionOrder);
     }
 }

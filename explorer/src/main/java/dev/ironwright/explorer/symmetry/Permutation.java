@@ -7,47 +7,48 @@ import java.util.Arrays;
 /// A permutation of interchangeable hosts and values, stored as a sequence of adjacent swaps.
 public final class Permutation {
 
-    private int[] generators = new int[16];
-    private int length;
+    private int[] swapIndexes = new int[16];
+    private int swapCount;
 
-    int length() {
-        return length;
+    int swapCount() {
+        return swapCount;
     }
 
-    void add(int generator) {
-        if (length == generators.length) {
-            generators = Arrays.copyOf(generators, 2 * length);
+    void addSwap(int swapIndex) {
+        if (swapCount == swapIndexes.length) {
+            swapIndexes = Arrays.copyOf(swapIndexes, 2 * swapCount);
         }
-        generators[length++] = generator;
+        swapIndexes[swapCount++] = swapIndex;
     }
 
-    void truncate(int to) {
-        length = to;
+    void truncate(int newSwapCount) {
+        swapCount = newSwapCount;
     }
 
-    void copyFrom(Permutation other) {
-        if (generators.length < other.length) {
-            generators = new int[other.generators.length];
+    void copyFrom(Permutation otherPermutation) {
+        if (swapIndexes.length < otherPermutation.swapCount) {
+            swapIndexes = new int[otherPermutation.swapIndexes.length];
         }
-        System.arraycopy(other.generators, 0, generators, 0, other.length);
-        length = other.length;
+        System.arraycopy(
+                otherPermutation.swapIndexes, 0, swapIndexes, 0, otherPermutation.swapCount);
+        swapCount = otherPermutation.swapCount;
     }
 
     /// Appends the swaps of another permutation.
-    public void then(Permutation other) {
-        for (int i = 0; i < other.length; i++) {
-            add(other.generators[i]);
+    public void then(Permutation otherPermutation) {
+        for (int i = 0; i < otherPermutation.swapCount; i++) {
+            addSwap(otherPermutation.swapIndexes[i]);
         }
     }
 
     /// Applies the inverse of this permutation to a state.
-    public int[] undone(Symmetry symmetry, Tables tables, int[] state) {
-        var current = state;
-        for (int i = length - 1; i >= 0; i--) {
-            var before = new int[tables.width()];
-            symmetry.exchange(generators[i]).of(current, before);
-            current = before;
+    public int[] undone(Symmetry symmetry, Tables transitionTables, int[] state) {
+        var currentState = state;
+        for (int i = swapCount - 1; i >= 0; i--) {
+            var unswappedState = new int[transitionTables.width()];
+            symmetry.exchange(swapIndexes[i]).of(currentState, unswappedState);
+            currentState = unswappedState;
         }
-        return current;
+        return currentState;
     }
 }

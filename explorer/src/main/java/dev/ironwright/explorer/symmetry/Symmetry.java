@@ -4,11 +4,11 @@ import com.google.common.collect.Streams;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.tables.AsymmetryMistake;
+import dev.ironwright.explorer.tables.AsymmetryErrors;
 import dev.ironwright.explorer.tables.Equivariance;
 import dev.ironwright.explorer.tables.Images;
+import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.explorer.tables.Values;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.BoundsType;
 
@@ -25,96 +25,105 @@ import java.util.stream.IntStream;
 /// these generators have lookup tables.
 public final class Symmetry {
 
-    private final Tables tables;
-    private final InterchangeableValues points;
-    private final AnonymousHashes hashes;
-    private final @Nullable Images[] exchanges;
+    private final Tables transitionTables;
+    private final InterchangeableValues interchangeableValues;
+    private final SymmetricHashCache signatureCache;
+    private final @Nullable Images[] swapMappings;
 
     /// @throws dev.ironwright.protocols.model.MistakeException if the symmetry declaration is
     ///   invalid
-    public Symmetry(Tables tables) {
-        this.tables = tables;
-        points = InterchangeableValues.of(tables.instance());
-        hashes = new AnonymousHashes(tables, points);
-        var bounds = BoundsType.parts(tables.instance().bounds().getClass());
-        var order = new CollectionOrder(tables.instance().setup().network());
-        exchanges =
-                IntStream.range(0, points.size())
-                        .mapToObj(point ->
-                                points.exchanges(point)
-                                        ? new Images(tables, points.exchange(point, bounds, order))
+    public Symmetry(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        interchangeableValues = InterchangeableValues.of(transitionTables.instance());
+        signatureCache = new SymmetricHashCache(transitionTables, interchangeableValues);
+        var boundsClasses = BoundsType.parts(transitionTables.instance().bounds().getClass());
+        var collectionOrder = new CollectionOrder(transitionTables.instance().setup().network());
+        swapMappings =
+                IntStream.range(0, interchangeableValues.size())
+                        .mapToObj(elementIndex ->
+                                interchangeableValues.canSwapWithNext(elementIndex)
+                                        ? new Images(
+                                                transitionTables,
+                                                interchangeableValues.swapWithNext(
+                                                        elementIndex,
+                                                        boundsClasses,
+                                                        collectionOrder))
                                         : null)
                         .toArray(Images[]::new);
     }
 
-    Tables tables() {
-        return tables;
+    Tables transitionTables() {
+        return transitionTables;
     }
 
-    InterchangeableValues points() {
-        return points;
+    InterchangeableValues interchangeableValues() {
+        return interchangeableValues;
     }
 
-    AnonymousHashes signatures() {
-        return hashes;
+    SymmetricHashCache signatureCache() {
+        return signatureCache;
     }
 
     /// The points that can be exchanged with the next one; each is a generator of the group.
     public ImmutableIntArray generators() {
-        return points.generators();
+        return interchangeableValues.generatorIndexes();
     }
 
     /// Returns the mapping that swaps a point with the next one.
-    public Images exchange(int generator) {
-        var images = exchanges[generator];
-        if (images == null) {
+    public Images exchange(int generatorIndex) {
+        var swapMapping = swapMappings[generatorIndex];
+        if (swapMapping == null) {
             throw new IllegalArgumentException(
-                    "the symmetry group has no generator with index " + generator);
+                    "the symmetry group has no generator with index " + generatorIndex);
         }
-        return images;
+        return swapMapping;
     }
 
     /// Returns the generators of the group, with their descriptions.
     public List<Equivariance.Exchange> exchanges() {
         return generators().stream()
-                .mapToObj(g -> new Equivariance.Exchange(words(g), exchange(g)))
+                .mapToObj(generatorIndex ->
+                        new Equivariance.Exchange(
+                                describeSwap(generatorIndex), exchange(generatorIndex)))
                 .toList();
     }
 
     /// Describes the interchangeable hosts and values.
     public String words() {
-        return tables.instance().setup().symmetries().stream()
+        return transitionTables.instance().setup().symmetries().stream()
                 .map(symmetry ->
                         switch (symmetry) {
-                            case Setup.Symmetry.OfHosts(var state) ->
-                                    "hosts of " + state.getSimpleName();
+                            case Setup.Symmetry.OfHosts(var stateClass) ->
+                                    "hosts of " + stateClass.getSimpleName();
                             case Setup.Symmetry.OfValues(var values) -> "values of " + values;
                         })
                 .collect(Collectors.joining(" and the "));
     }
 
-    private String words(int generator) {
-        return points.points().get(generator) + " and " + points.points().get(generator + 1);
+    private String describeSwap(int generatorIndex) {
+        return interchangeableValues.elements().get(generatorIndex)
+                + " and "
+                + interchangeableValues.elements().get(generatorIndex + 1);
     }
 
     /// Verifies that the set of initial states is closed under the symmetry.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if it is not
-    public void checkClosed(List<int[]> initial) {
-        var permutations = new HashSet<ImmutableIntArray>();
-        initial.forEach(state -> permutations.add(ImmutableIntArray.copyOf(state)));
-        var image = new int[tables.width()];
-        for (var state : initial) {
-            for (var exchange : exchanges()) {
-                exchange.images().of(state, image);
-                if (!permutations.contains(ImmutableIntArray.copyOf(image))) {
-                    var values = new Values(tables);
-                    throw AsymmetryMistake.differs(
-                            tables.instance().model().type(),
+    public void checkClosed(List<int[]> initialStates) {
+        var initialStateSet = new HashSet<ImmutableIntArray>();
+        initialStates.forEach(state -> initialStateSet.add(ImmutableIntArray.copyOf(state)));
+        var permutedState = new int[transitionTables.width()];
+        for (var state : initialStates) {
+            for (var swap : exchanges()) {
+                swap.images().of(state, permutedState);
+                if (!initialStateSet.contains(ImmutableIntArray.copyOf(permutedState))) {
+                    var stateDecoder = new StateVectorCodec(transitionTables);
+                    throw AsymmetryErrors.createMismatchError(
+                            transitionTables.instance().model().type(),
                             "the set of initial states is not symmetric",
-                            exchange.words(),
-                            "initial: " + describe(values.of(state)),
-                            "not initial: " + describe(values.of(image)));
+                            swap.words(),
+                            "initial: " + describe(stateDecoder.decode(state)),
+                            "not initial: " + describe(stateDecoder.decode(permutedState)));
                 }
             }
         }

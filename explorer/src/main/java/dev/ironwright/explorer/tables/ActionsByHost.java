@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.environment.Ticks;
+import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.stream.IntStream;
@@ -10,23 +10,25 @@ final class ActionsByHost {
 
     private ActionsByHost() {}
 
-    /// @param tick the clock value that the actions read, or [Ticks#ANY]
-    static int[][] of(Instance instance, Class<?> kind, int tick) {
+    /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
+    static int[][] actionIndexesByHost(Instance instance, Class<?> actionClass, int clockTick) {
         var actions = instance.actions();
         return IntStream.range(0, instance.hosts().size())
-                .mapToObj(host ->
+                .mapToObj(hostIndex ->
                         IntStream.range(0, actions.size())
-                                .filter(i -> Ticks.of(actions.get(i)) == tick)
-                                .filter(i -> kind.isInstance(actions.get(i).action()))
-                                .filter(i -> InboxActions.appliesTo(actions.get(i), instance, host))
+                                .filter(i ->
+                                        ActionTicks.requiredTickOf(actions.get(i)) == clockTick)
+                                .filter(i -> actionClass.isInstance(actions.get(i).action()))
+                                .filter(i ->
+                                        InboxActions.appliesTo(actions.get(i), instance, hostIndex))
                                 .toArray())
                 .toArray(int[][]::new);
     }
 
     /// Returns the hosts that have at least one action.
-    static int[] hostsWith(int[][] actionsByHost) {
+    static int[] hostsWithActions(int[][] actionsByHost) {
         return IntStream.range(0, actionsByHost.length)
-                .filter(host -> actionsByHost[host].length > 0)
+                .filter(hostIndex -> actionsByHost[hostIndex].length > 0)
                 .toArray();
     }
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.tables;
 
 import dev.ironwright.explorer.HostCrash;
-import dev.ironwright.explorer.environment.Ticks;
+import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
@@ -19,120 +19,158 @@ import java.util.Objects;
 /// value, and those of faults and clock ticks.
 public final class AllRows {
 
-    private final Tables tables;
-    private final RowList rowList;
-    private final Rows untimedRows;
-    private final List<Rows> byTick = new ArrayList<>();
-    private final List<HostsReader> hostsReaders;
-    private final @Nullable EnvironmentRows environment;
-    private final @Nullable FullChannels fullChannels;
+    private final Tables transitionTables;
+    private final TransitionRowStore transitionRows;
+    private final ActionTransitionTable untimedTable;
+    private final List<ActionTransitionTable> tablesByTick = new ArrayList<>();
+    private final List<HostStatesInterner> hostsReaders;
+    private final @Nullable FaultTransitionTable environmentTable;
+    private final @Nullable ChannelCapacityFilter capacityFilter;
 
-    AllRows(Tables tables, Cells stepCache, int evictionInterval) {
-        this.tables = tables;
-        var capacity = Capacity.of(tables.instance().setup());
-        fullChannels = capacity.isPresent() ? new FullChannels(tables, capacity.getAsInt()) : null;
-        rowList = new RowList(stepCache, evictionInterval);
-        var clocks = tables.instance().setup().faults().clocks();
-        int ticks = clocks.map(each -> each.last() + 1).orElse(0);
-        hostsReaders = HostsReader.of(tables);
-        untimedRows = new Rows(tables, stepCache, rowList, Ticks.ANY, hostsReaders);
-        byTick.add(untimedRows);
-        for (int tick = 0; tick < ticks; tick++) {
-            byTick.add(new Rows(tables, stepCache, rowList, tick, List.of()));
+    AllRows(Tables transitionTables, ActionResultCache actionResultCache, int evictionInterval) {
+        this.transitionTables = transitionTables;
+        var capacity = Capacity.of(transitionTables.instance().setup());
+        capacityFilter =
+                capacity.isPresent()
+                        ? new ChannelCapacityFilter(transitionTables, capacity.getAsInt())
+                        : null;
+        transitionRows = new TransitionRowStore(actionResultCache, evictionInterval);
+        var clocks = transitionTables.instance().setup().faults().clocks();
+        int tickCount = clocks.map(clockBounds -> clockBounds.last() + 1).orElse(0);
+        hostsReaders = HostStatesInterner.createAll(transitionTables);
+        untimedTable =
+                new ActionTransitionTable(
+                        transitionTables,
+                        actionResultCache,
+                        transitionRows,
+                        ActionTicks.ANY_TICK,
+                        hostsReaders);
+        tablesByTick.add(untimedTable);
+        for (int tick = 0; tick < tickCount; tick++) {
+            tablesByTick.add(
+                    new ActionTransitionTable(
+                            transitionTables, actionResultCache, transitionRows, tick, List.of()));
         }
-        environment =
-                tables.hasEnvironment()
-                        ? new EnvironmentRows(tables, stepCache, rowList, byTick)
+        environmentTable =
+                transitionTables.hasEnvironment()
+                        ? new FaultTransitionTable(
+                                transitionTables, actionResultCache, transitionRows, tablesByTick)
                         : null;
     }
 
     /// Returns the rows of actions that read no clock.
-    Rows untimed() {
-        return untimedRows;
+    ActionTransitionTable untimedTable() {
+        return untimedTable;
     }
 
     /// Returns the reader for a `ReadHosts` action.
-    HostsReader hostsReader(int action) {
-        return hostsReaders.stream().filter(it -> it.action() == action).findFirst().orElseThrow();
+    HostStatesInterner hostsReader(int actionIndex) {
+        return hostsReaders.stream()
+                .filter(it -> it.actionIndex() == actionIndex)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Returns the outcome of every crash evaluated so far.
     public List<HostCrash> crashes() {
-        synchronized (tables) {
-            return environment == null ? List.of() : environment.crashes().all();
+        synchronized (transitionTables) {
+            return environmentTable == null
+                    ? List.of()
+                    : environmentTable.crashOutcomes().allCrashes();
         }
     }
 
     /// Verifies that crashes treat interchangeable hosts and values alike.
-    void checkCrashes(List<Equivariance.Exchange> exchanges) {
-        if (environment != null) {
-            environment.crashes().checkSymmetry(exchanges);
+    void checkCrashSymmetry(List<Equivariance.Exchange> swaps) {
+        if (environmentTable != null) {
+            environmentTable.crashOutcomes().checkSymmetry(swaps);
         }
     }
 
-    int maxRows() {
-        return environment == null ? untimedRows.maxRows() : environment.maxRows();
+    int maxRowsPerState() {
+        return environmentTable == null
+                ? untimedTable.maxRowsPerState()
+                : environmentTable.maxRowsPerState();
     }
 
     /// See [Tables#rowsOf].
-    int of(int[] state, Row[] into) {
-        int count = environment == null ? untimedRows.of(state, into) : environment.of(state, into);
-        if (fullChannels != null) {
-            for (int rowIndex = 0; rowIndex < count; rowIndex++) {
-                into[rowIndex] = fullChannels.restrict(into[rowIndex], state);
+    int lookUpRows(int[] state, Row[] rowBuffer) {
+        int rowCount =
+                environmentTable == null
+                        ? untimedTable.lookUpRows(state, rowBuffer)
+                        : environmentTable.lookUpRows(state, rowBuffer);
+        if (capacityFilter != null) {
+            for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+                rowBuffer[rowIndex] = capacityFilter.blockOverflows(rowBuffer[rowIndex], state);
             }
         }
-        return count;
+        return rowCount;
     }
 
     /// See [Tables#rowSources].
-    List<RowSource> sources() {
-        var rowSources = environment == null ? untimedRows.sources() : environment.sources();
-        return fullChannels == null
+    List<RowSource> rowSources() {
+        var rowSources =
+                environmentTable == null
+                        ? untimedTable.rowSources()
+                        : environmentTable.rowSources();
+        return capacityFilter == null
                 ? rowSources
-                : rowSources.stream().map(fullChannels::restrict).toList();
+                : rowSources.stream().map(capacityFilter::blockOverflows).toList();
     }
 
     /// Returns true if some action of the host can receive the message.
-    boolean receives(int host, Message message) {
-        return byTick.stream().anyMatch(each -> each.deliveries().receives(host, message));
+    boolean canReceive(int hostIndex, Message message) {
+        return tablesByTick.stream()
+                .anyMatch(hostTable ->
+                        hostTable.deliveryTransitions().canReceive(hostIndex, message));
     }
 
     /// Returns the receive actions of a host.
-    public List<BoundAction> receiving(int host) {
-        return byTick.stream().flatMap(each -> each.deliveries().receiving(host).stream()).toList();
+    public List<BoundAction> receiving(int hostIndex) {
+        return tablesByTick.stream()
+                .flatMap(hostTable ->
+                        hostTable.deliveryTransitions().receiveActionsOf(hostIndex).stream())
+                .toList();
     }
 
     /// Returns the rows of faults and clocks. The model must have an environment.
-    EnvironmentRows environment() {
-        return Objects.requireNonNull(environment);
+    FaultTransitionTable environmentTable() {
+        return Objects.requireNonNull(environmentTable);
     }
 
     /// Replays a journal entry.
-    void replay(Journal.Entry entry) {
-        new RowRebuilder(tables, byTick.get(entry.tick() + 1), rowList).replay(entry);
+    void replayJournalEntry(Journal.Entry journalEntry) {
+        new TransitionRowRebuilder(
+                        transitionTables,
+                        tablesByTick.get(journalEntry.clockTick() + 1),
+                        transitionRows)
+                .replayJournalEntry(journalEntry);
     }
 
     /// Returns the name of the inbox action that a journal entry refers to.
-    String inboxAction(Journal.Entry entry) {
-        return byTick.get(entry.tick() + 1).inboxAction(entry.a());
+    String inboxActionName(Journal.Entry journalEntry) {
+        return tablesByTick
+                .get(journalEntry.clockTick() + 1)
+                .inboxActionName(journalEntry.firstArgument());
     }
 
-    int size() {
-        return rowList.size();
+    int rowCount() {
+        return transitionRows.size();
     }
 
     /// Returns the coverage that each use of a row contributes.
-    RowUse use(int id) {
-        return rowList.use(id);
+    RowUse coverageOfRow(int transitionRowId) {
+        return transitionRows.coverageOfRow(transitionRowId);
     }
 
-    boolean isEvicted(int id) {
-        return rowList.isEvicted(id);
+    boolean isEvicted(int transitionRowId) {
+        return transitionRows.isEvicted(transitionRowId);
     }
 
     /// Rebuilds the evicted rows.
-    void restoreEvicted() {
-        byTick.forEach(each -> new RowRebuilder(tables, each, rowList).restoreEvicted());
+    void restoreEvictedRows() {
+        tablesByTick.forEach(hostTable ->
+                new TransitionRowRebuilder(transitionTables, hostTable, transitionRows)
+                        .restoreEvictedRows());
     }
 }

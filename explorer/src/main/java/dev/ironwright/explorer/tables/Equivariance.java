@@ -6,7 +6,7 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
-import dev.ironwright.explorer.steps.StepMistakes;
+import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
@@ -35,17 +35,17 @@ import java.util.TreeMap;
 public final class Equivariance {
 
     /// The maximum number of unreached cells to check.
-    private static final int MAX_UNREACHED = 100_000;
+    private static final int MAX_UNREACHED_CHECKS = 100_000;
 
-    private final Tables tables;
-    private final List<Exchange> exchanges;
+    private final Tables transitionTables;
+    private final List<Exchange> swaps;
     private final Queue<LocalCell> uncheckedResults = new ArrayDeque<>();
-    private final Queue<LocalCell> images = new ArrayDeque<>();
-    private final Set<LocalCell.Key> queued = new HashSet<>();
+    private final Queue<LocalCell> uncheckedPermutedResults = new ArrayDeque<>();
+    private final Set<LocalCell.Key> queuedKeys = new HashSet<>();
     private final Set<LocalCell.Key> comparedKeys = new HashSet<>();
-    private final InboxFilters filters;
-    private final GhostSymmetryCheck ghosts;
-    private int unreachedChecked;
+    private final InboxSymmetryCheck inboxFilterCheck;
+    private final GhostSymmetryCheck ghostCheck;
+    private int unreachedCheckCount;
 
     /// A generator of the symmetry group, which swaps two hosts or values.
     ///
@@ -53,283 +53,348 @@ public final class Equivariance {
     public record Exchange(String words, Images images) {}
 
     /// Starts observing the tables, in which no cell may have been reached yet.
-    public Equivariance(Tables tables, List<Exchange> exchanges) {
-        this.tables = tables;
-        this.exchanges = List.copyOf(exchanges);
-        filters = new InboxFilters(tables, exchanges);
-        ghosts = new GhostSymmetryCheck(tables, exchanges);
-        synchronized (tables) {
-            tables.cellTable().onReached(this::reached);
-            tables.journal().setSymmetryCheck(this::check);
+    public Equivariance(Tables transitionTables, List<Exchange> swaps) {
+        this.transitionTables = transitionTables;
+        this.swaps = List.copyOf(swaps);
+        inboxFilterCheck = new InboxSymmetryCheck(transitionTables, swaps);
+        ghostCheck = new GhostSymmetryCheck(transitionTables, swaps);
+        synchronized (transitionTables) {
+            transitionTables.actionResultCache().setReachedListener(this::enqueueReachedResult);
+            transitionTables.journal().setSymmetryCheck(this::checkNewResults);
         }
     }
 
-    private void reached(LocalCell stepResult) {
-        if (!comparedKeys.contains(stepResult.key())) {
-            queued.add(stepResult.key());
-            uncheckedResults.add(stepResult);
+    private void enqueueReachedResult(LocalCell actionResult) {
+        if (!comparedKeys.contains(actionResult.key())) {
+            queuedKeys.add(actionResult.key());
+            uncheckedResults.add(actionResult);
         }
     }
 
     /// Returns the number of cells that were compared with their images under each generator.
-    public int compared() {
+    public int comparedCount() {
         return comparedKeys.size();
     }
 
     /// Returns the number of permuted cells that remain unchecked.
-    public int left() {
+    public int uncheckedCount() {
         return (int)
-                images.stream()
-                        .filter(stepResult -> !comparedKeys.contains(stepResult.key()))
+                uncheckedPermutedResults.stream()
+                        .filter(actionResult -> !comparedKeys.contains(actionResult.key()))
                         .count();
     }
 
     /// Checks the cells reached since the last call.
     ///
     /// @throws MistakeException if a step is not symmetric
-    public void check() {
-        synchronized (tables) {
-            tables.journal().recordAsOne(EntryKind.SYMMETRY_CHECK, this::compareAll);
+    public void checkNewResults() {
+        synchronized (transitionTables) {
+            transitionTables
+                    .journal()
+                    .recordAsSingleEntry(EntryKind.SYMMETRY_CHECK, this::checkQueuedResults);
         }
     }
 
-    private void compareAll() {
-        filters.check();
+    private void checkQueuedResults() {
+        inboxFilterCheck.checkNewMessages();
         while (!uncheckedResults.isEmpty()) {
-            compare(uncheckedResults.remove());
+            checkUnderAllSwaps(uncheckedResults.remove());
         }
-        while (!images.isEmpty() && unreachedChecked < MAX_UNREACHED) {
-            unreachedChecked++;
-            compare(images.remove());
+        while (!uncheckedPermutedResults.isEmpty() && unreachedCheckCount < MAX_UNREACHED_CHECKS) {
+            unreachedCheckCount++;
+            checkUnderAllSwaps(uncheckedPermutedResults.remove());
         }
-        ghosts.check();
-        tables.rowTable().checkCrashes(exchanges);
+        ghostCheck.checkNewUpdates();
+        transitionTables.rowTable().checkCrashSymmetry(swaps);
     }
 
-    private void compare(LocalCell stepResult) {
-        if (comparedKeys.add(stepResult.key())) {
-            for (var exchange : exchanges) {
-                var image = image(stepResult, exchange);
-                if (!matchesImage(stepResult, image, exchange.images)) {
-                    throw differs(stepResult, exchange, describe(image));
+    private void checkUnderAllSwaps(LocalCell actionResult) {
+        if (comparedKeys.add(actionResult.key())) {
+            for (var swap : swaps) {
+                var permutedResult = permutedResult(actionResult, swap);
+                if (!matchesPermutedResult(actionResult, permutedResult, swap.images)) {
+                    throw asymmetryError(actionResult, swap, describe(permutedResult));
                 }
-                if (tables.hasGhost()) {
-                    ghosts.pair(exchange, events(stepResult, exchange.images), events(image));
+                if (transitionTables.hasGhost()) {
+                    ghostCheck.recordPermutedEvents(
+                            swap,
+                            eventsByRenamedEffect(actionResult, swap.images),
+                            eventsByEffect(permutedResult));
                 }
-                if (queued.add(image.key())) {
-                    images.add(image);
+                if (queuedKeys.add(permutedResult.key())) {
+                    uncheckedPermutedResults.add(permutedResult);
                 }
             }
         }
     }
 
-    private Map<ImmutableIntArray, Event> events(LocalCell stepResult) {
-        var events = new HashMap<ImmutableIntArray, Event>();
-        stepResult.moves().forEach(move -> events.put(effect(move), move.event()));
-        return events;
+    private Map<ImmutableIntArray, Event> eventsByEffect(LocalCell actionResult) {
+        var eventsByEffect = new HashMap<ImmutableIntArray, Event>();
+        actionResult.moves().forEach(move -> eventsByEffect.put(encodeEffect(move), move.event()));
+        return eventsByEffect;
     }
 
-    private Map<ImmutableIntArray, Event> events(LocalCell stepResult, Images images) {
-        var events = new HashMap<ImmutableIntArray, Event>();
-        stepResult
+    private Map<ImmutableIntArray, Event> eventsByRenamedEffect(
+            LocalCell actionResult, Images swapMapping) {
+        var eventsByEffect = new HashMap<ImmutableIntArray, Event>();
+        actionResult
                 .moves()
-                .forEach(m -> events.put(renamedEffect(stepResult, m, images), m.event()));
-        return events;
+                .forEach(move ->
+                        eventsByEffect.put(
+                                renamedEffect(actionResult, move, swapMapping), move.event()));
+        return eventsByEffect;
     }
 
-    private LocalCell image(LocalCell stepResult, Exchange exchange) {
-        var images = exchange.images;
-        int action = images.action(stepResult.key().action());
-        if (action < 0) {
-            throw differs(
-                    stepResult,
-                    exchange,
-                    "there is no action " + images.of(stepResult.action().action()));
+    private LocalCell permutedResult(LocalCell actionResult, Exchange swap) {
+        var swapMapping = swap.images;
+        int actionIndex = swapMapping.permutedActionIndex(actionResult.key().action());
+        if (actionIndex < 0) {
+            throw asymmetryError(
+                    actionResult,
+                    swap,
+                    "there is no action " + swapMapping.of(actionResult.action().action()));
         }
         try {
-            return image(stepResult, images, action);
+            return evaluatePermuted(actionResult, swapMapping, actionIndex);
         } catch (MistakeException e) {
-            throw differs(stepResult, exchange, e.mistake().what());
+            throw asymmetryError(actionResult, swap, e.mistake().what());
         }
     }
 
-    private LocalCell image(LocalCell stepResult, Images images, int action) {
-        var key = stepResult.key();
-        int host = key.host() < 0 ? -1 : images.host(key.host());
-        int state = images.id(key.host() < 0 ? tables.sharedSlot() : key.host(), key.state());
-        var ownState = host < 0 ? tables.shared(state) : tables.state(host, state);
-        return switch (stepResult.action().action()) {
+    private LocalCell evaluatePermuted(
+            LocalCell actionResult, Images swapMapping, int actionIndex) {
+        var resultKey = actionResult.key();
+        int hostIndex = resultKey.host() < 0 ? -1 : swapMapping.host(resultKey.host());
+        int stateId =
+                swapMapping.id(
+                        resultKey.host() < 0 ? transitionTables.sharedSlot() : resultKey.host(),
+                        resultKey.state());
+        var actorState =
+                hostIndex < 0
+                        ? transitionTables.shared(stateId)
+                        : transitionTables.state(hostIndex, stateId);
+        return switch (actionResult.action().action()) {
             case HostAction<?> _, SharedAction<?> _ ->
-                    cell(action, host, state, -1, ownState, ownState);
+                    actionResultFor(actionIndex, hostIndex, stateId, -1, actorState, actorState);
             case ReadHosts<?, ?> _ -> {
-                int hostStates =
-                        image(
-                                tables.rowTable().hostsReader(key.action()),
-                                (int) key.read(),
-                                images,
-                                action);
-                yield cell(
-                        action,
+                int hostStatesId =
+                        permuteHostStates(
+                                transitionTables.rowTable().hostsReader(resultKey.action()),
+                                (int) resultKey.read(),
+                                swapMapping,
+                                actionIndex);
+                yield actionResultFor(
+                        actionIndex,
                         -1,
-                        state,
-                        hostStates,
-                        ownState,
-                        tables.rowTable().hostsReader(action).value(hostStates));
+                        stateId,
+                        hostStatesId,
+                        actorState,
+                        transitionTables
+                                .rowTable()
+                                .hostsReader(actionIndex)
+                                .toHostsArgument(hostStatesId));
             }
             case HostSharedAction<?, ?> _ -> {
-                int shared = images.id(tables.sharedSlot(), (int) key.read());
-                yield cell(action, host, state, shared, ownState, tables.shared(shared));
+                int sharedStateId =
+                        swapMapping.id(transitionTables.sharedSlot(), (int) resultKey.read());
+                yield actionResultFor(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        sharedStateId,
+                        actorState,
+                        transitionTables.shared(sharedStateId));
             }
             case PairAction<?, ?> _ -> {
-                int partner = tables.cellTable().otherHost(key);
-                int partnerImage = images.host(partner);
-                int id = images.id(partner, (int) key.read());
+                int partnerIndex = transitionTables.actionResultCache().partnerHostIndex(resultKey);
+                int permutedPartnerIndex = swapMapping.host(partnerIndex);
+                int partnerStateId = swapMapping.id(partnerIndex, (int) resultKey.read());
                 var partnerInput =
                         new At<>(
-                                tables.instance().hosts().get(partnerImage),
-                                tables.state(partnerImage, id));
-                yield cell(
-                        action,
-                        host,
-                        state,
-                        HostPair.key(partnerImage, id),
-                        ownState,
+                                transitionTables.instance().hosts().get(permutedPartnerIndex),
+                                transitionTables.state(permutedPartnerIndex, partnerStateId));
+                yield actionResultFor(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        HostPair.packHostAndState(permutedPartnerIndex, partnerStateId),
+                        actorState,
                         partnerInput);
             }
             case Receive<?, ?> _ -> {
-                var channel = tables.channelAt((int) (key.read() >> Integer.SIZE));
-                var channelImage = tables.channelAt(images.slot(channel.slot()));
-                int message = images.message(channel, (int) key.read());
-                long inputKey = (long) channelImage.slot() << Integer.SIZE | message;
-                yield cell(action, host, state, inputKey, ownState, channelImage.packet(message));
+                var channel = transitionTables.channelAt((int) (resultKey.read() >> Integer.SIZE));
+                var permutedChannel =
+                        transitionTables.channelAt(swapMapping.permutedSlot(channel.slot()));
+                int messageId = swapMapping.permutedMessageId(channel, (int) resultKey.read());
+                long inputKey = (long) permutedChannel.slot() << Integer.SIZE | messageId;
+                yield actionResultFor(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        inputKey,
+                        actorState,
+                        permutedChannel.packet(messageId));
             }
             case ReadInbox<?, ?> _ -> {
-                var readerImage = filters.reader(action, host);
-                int inbox =
-                        filters.reader(key.action(), key.host())
-                                .image((int) key.read(), images, readerImage);
-                yield cell(action, host, state, inbox, ownState, readerImage.value(inbox));
+                var permutedReader = inboxFilterCheck.findReader(actionIndex, hostIndex);
+                int inboxId =
+                        inboxFilterCheck
+                                .findReader(resultKey.action(), resultKey.host())
+                                .permutedInboxId(
+                                        (int) resultKey.read(), swapMapping, permutedReader);
+                yield actionResultFor(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        inboxId,
+                        actorState,
+                        permutedReader.inboxWithId(inboxId));
             }
         };
     }
 
-    private LocalCell cell(
-            int action, int host, int state, long inputKey, Object ownState, Object input) {
-        var key = new LocalCell.Key(action, host, state, inputKey);
-        return tables.cellTable().cell(key, ownState, input);
+    private LocalCell actionResultFor(
+            int actionIndex,
+            int hostIndex,
+            int stateId,
+            long inputKey,
+            Object actorState,
+            Object actionInput) {
+        var resultKey = new LocalCell.Key(actionIndex, hostIndex, stateId, inputKey);
+        return transitionTables
+                .actionResultCache()
+                .getOrEvaluate(resultKey, actorState, actionInput);
     }
 
-    /// Returns true if permuting the outcomes of `stepResult` gives exactly the outcomes of
-    /// `image`, the result of the permuted action.
-    private boolean matchesImage(LocalCell stepResult, LocalCell image, Images images) {
-        if (stepResult.moves().size() != image.moves().size()) {
+    /// Returns true if permuting the outcomes of `actionResult` gives exactly the outcomes of
+    /// `permutedResult`, the result of the permuted action.
+    private boolean matchesPermutedResult(
+            LocalCell actionResult, LocalCell permutedResult, Images swapMapping) {
+        if (actionResult.moves().size() != permutedResult.moves().size()) {
             return false;
         }
-        return switch (stepResult.moves().size()) {
+        return switch (actionResult.moves().size()) {
             case 0 -> true;
             case 1 ->
-                    renamedEffect(stepResult, stepResult.moves().getFirst(), images)
-                            .equals(effect(image.moves().getFirst()));
-            default -> renamedEffects(stepResult, images).equals(effects(image));
+                    renamedEffect(actionResult, actionResult.moves().getFirst(), swapMapping)
+                            .equals(encodeEffect(permutedResult.moves().getFirst()));
+            default ->
+                    renamedEffects(actionResult, swapMapping).equals(encodeEffects(permutedResult));
         };
     }
 
     /// Applies a permutation to the list of host states that a `ReadHosts` action reads.
     /// Returns the id of the permuted list, for use as the input of the permuted action.
-    private int image(HostsReader hostsReader, int states, Images images, int action) {
-        var permutedStates = new int[tables.hosts()];
-        var hosts = hostsReader.hosts();
-        for (int index = 0; index < hosts.length; index++) {
-            permutedStates[images.host(hosts[index])] =
-                    images.id(hosts[index], hostsReader.state(states, index));
+    private int permuteHostStates(
+            HostStatesInterner hostsReader, int hostStatesId, Images swapMapping, int actionIndex) {
+        var permutedStateIds = new int[transitionTables.hosts()];
+        var hostIndexes = hostsReader.hostIndexes();
+        for (int index = 0; index < hostIndexes.length; index++) {
+            permutedStateIds[swapMapping.host(hostIndexes[index])] =
+                    swapMapping.id(
+                            hostIndexes[index], hostsReader.hostStateId(hostStatesId, index));
         }
-        return tables.rowTable().hostsReader(action).id(permutedStates);
+        return transitionTables.rowTable().hostsReader(actionIndex).combinedIdOf(permutedStateIds);
     }
 
     /// Returns the encoded outcomes of an action evaluation as a multiset, so that their order
     /// is ignored.
-    private Multiset<ImmutableIntArray> effects(LocalCell stepResult) {
-        var effects = HashMultiset.<ImmutableIntArray>create();
-        stepResult.moves().forEach(move -> effects.add(effect(move)));
-        return effects;
+    private Multiset<ImmutableIntArray> encodeEffects(LocalCell actionResult) {
+        var encodedEffects = HashMultiset.<ImmutableIntArray>create();
+        actionResult.moves().forEach(move -> encodedEffects.add(encodeEffect(move)));
+        return encodedEffects;
     }
 
     /// Encodes an outcome as ids, ignoring the order of sends to different hosts.
-    private ImmutableIntArray effect(LocalCell.LocalMove move) {
+    private ImmutableIntArray encodeEffect(LocalCell.LocalMove move) {
         if (move.sends().isEmpty()) {
             return ImmutableIntArray.of(move.next(), move.shared());
         }
-        var sentContents = new TreeMap<Integer, Integer>();
-        var sends = move.sends();
-        for (int i = 0; i < sends.length(); i += 2) {
-            sentContents.put(sends.get(i), content(sends.get(i), sends.get(i + 1)));
+        var contentIdsBySlot = new TreeMap<Integer, Integer>();
+        var encodedSends = move.sends();
+        for (int i = 0; i < encodedSends.length(); i += 2) {
+            contentIdsBySlot.put(
+                    encodedSends.get(i),
+                    contentIdOfBatch(encodedSends.get(i), encodedSends.get(i + 1)));
         }
-        return effect(move.next(), move.shared(), sentContents);
+        return encodeEffect(move.next(), move.shared(), contentIdsBySlot);
     }
 
-    private Multiset<ImmutableIntArray> renamedEffects(LocalCell stepResult, Images images) {
-        var effects = HashMultiset.<ImmutableIntArray>create();
-        stepResult.moves().forEach(move -> effects.add(renamedEffect(stepResult, move, images)));
-        return effects;
+    private Multiset<ImmutableIntArray> renamedEffects(LocalCell actionResult, Images swapMapping) {
+        var encodedEffects = HashMultiset.<ImmutableIntArray>create();
+        actionResult
+                .moves()
+                .forEach(
+                        move -> encodedEffects.add(renamedEffect(actionResult, move, swapMapping)));
+        return encodedEffects;
     }
 
     private ImmutableIntArray renamedEffect(
-            LocalCell stepResult, LocalCell.LocalMove move, Images images) {
-        int shared = tables.sharedSlot();
-        int partnerHost = tables.cellTable().otherHost(stepResult.key());
-        int writtenId =
+            LocalCell actionResult, LocalCell.LocalMove move, Images swapMapping) {
+        int sharedSlot = transitionTables.sharedSlot();
+        int partnerIndex =
+                transitionTables.actionResultCache().partnerHostIndex(actionResult.key());
+        int writtenValueId =
                 move.shared() < 0
                         ? -1
-                        : images.id(partnerHost < 0 ? shared : partnerHost, move.shared());
-        int next =
-                images.id(
-                        stepResult.key().host() < 0 ? shared : stepResult.key().host(),
+                        : swapMapping.id(
+                                partnerIndex < 0 ? sharedSlot : partnerIndex, move.shared());
+        int nextStateId =
+                swapMapping.id(
+                        actionResult.key().host() < 0 ? sharedSlot : actionResult.key().host(),
                         move.next());
         if (move.sends().isEmpty()) {
-            return ImmutableIntArray.of(next, writtenId);
+            return ImmutableIntArray.of(nextStateId, writtenValueId);
         }
-        var sent = new TreeMap<Integer, Integer>();
-        var sends = move.sends();
-        for (int i = 0; i < sends.length(); i += 2) {
-            int slot = sends.get(i);
-            sent.put(images.slot(slot), images.id(slot, content(slot, sends.get(i + 1))));
+        var contentIdsBySlot = new TreeMap<Integer, Integer>();
+        var encodedSends = move.sends();
+        for (int i = 0; i < encodedSends.length(); i += 2) {
+            int slot = encodedSends.get(i);
+            contentIdsBySlot.put(
+                    swapMapping.permutedSlot(slot),
+                    swapMapping.id(slot, contentIdOfBatch(slot, encodedSends.get(i + 1))));
         }
-        return effect(next, writtenId, sent);
+        return encodeEffect(nextStateId, writtenValueId, contentIdsBySlot);
     }
 
-    private int content(int slot, int bundle) {
-        return tables.channelAt(slot).contentOfBundle(bundle);
+    private int contentIdOfBatch(int slot, int messageBatchId) {
+        return transitionTables.channelAt(slot).contentOfBundle(messageBatchId);
     }
 
-    private static ImmutableIntArray effect(
-            int next, int shared, Map<Integer, Integer> sentContents) {
-        var encoding = ImmutableIntArray.builder().add(next).add(shared);
-        sentContents.forEach((slot, content) -> encoding.add(slot).add(content));
+    private static ImmutableIntArray encodeEffect(
+            int nextStateId, int writtenValueId, Map<Integer, Integer> contentIdsBySlot) {
+        var encoding = ImmutableIntArray.builder().add(nextStateId).add(writtenValueId);
+        contentIdsBySlot.forEach(
+                (slot, channelContentId) -> encoding.add(slot).add(channelContentId));
         return encoding.build();
     }
 
-    private MistakeException differs(LocalCell stepResult, Exchange exchange, String image) {
-        return AsymmetryMistake.differs(
-                stepResult.action().action().getClass(),
+    private MistakeException asymmetryError(
+            LocalCell actionResult, Exchange swap, String permutedResultText) {
+        return AsymmetryErrors.createMismatchError(
+                actionResult.action().action().getClass(),
                 "a step treats interchangeable hosts or values differently",
-                exchange.words,
-                describe(stepResult),
-                image);
+                swap.words,
+                describe(actionResult),
+                permutedResultText);
     }
 
-    private String describe(LocalCell stepResult) {
-        int host = stepResult.key().host();
-        var hostName = host < 0 ? "shared" : tables.instance().hosts().get(host).toString();
+    private String describe(LocalCell actionResult) {
+        int hostIndex = actionResult.key().host();
+        var hostName =
+                hostIndex < 0
+                        ? "shared"
+                        : transitionTables.instance().hosts().get(hostIndex).toString();
         var inputText =
-                stepResult.read().equals(stepResult.state())
+                actionResult.read().equals(actionResult.state())
                         ? ""
-                        : ", reading " + stepResult.read();
+                        : ", reading " + actionResult.read();
         return "%s at %s in state %s%s: %s"
                 .formatted(
-                        stepResult.action().action(),
+                        actionResult.action().action(),
                         hostName,
-                        stepResult.state(),
+                        actionResult.state(),
                         inputText,
-                        StepMistakes.describe(stepResult.outcome()));
+                        StepErrors.describe(actionResult.outcome()));
     }
 }

@@ -17,82 +17,87 @@ import java.util.Queue;
 final class GhostSymmetryCheck {
 
     /// The maximum number of unreached updates to check.
-    private static final int MAX_UNREACHED = 100_000;
+    private static final int MAX_UNREACHED_CHECKS = 100_000;
 
-    private final Tables tables;
-    private final List<Equivariance.Exchange> exchanges;
-    private final Map<Pair, Event> images = new HashMap<>();
-    private final Queue<Update> uncheckedUpdates = new ArrayDeque<>();
+    private final Tables transitionTables;
+    private final List<Equivariance.Exchange> swaps;
+    private final Map<SwapEventKey, Event> permutedEvents = new HashMap<>();
+    private final Queue<GhostUpdate> uncheckedUpdates = new ArrayDeque<>();
 
-    private record Pair(Equivariance.Exchange exchange, int event) {}
+    private record SwapEventKey(Equivariance.Exchange swap, int eventId) {}
 
-    private record Update(int ghost, Event event) {}
+    private record GhostUpdate(int ghostId, Event event) {}
 
-    GhostSymmetryCheck(Tables tables, List<Equivariance.Exchange> exchanges) {
-        this.tables = tables;
-        this.exchanges = List.copyOf(exchanges);
-        tables.ghosts().onUpdate((ghost, event) -> uncheckedUpdates.add(new Update(ghost, event)));
+    GhostSymmetryCheck(Tables transitionTables, List<Equivariance.Exchange> swaps) {
+        this.transitionTables = transitionTables;
+        this.swaps = List.copyOf(swaps);
+        transitionTables
+                .ghostTable()
+                .setUpdateListener(
+                        (ghostId, event) -> uncheckedUpdates.add(new GhostUpdate(ghostId, event)));
     }
 
     /// Records the image of each event.
     ///
-    /// @param events the original events, keyed by their permuted effect
-    /// @param imageEvents the permuted events, keyed by their effect
-    void pair(
-            Equivariance.Exchange exchange,
-            Map<ImmutableIntArray, Event> events,
-            Map<ImmutableIntArray, Event> imageEvents) {
-        assert Thread.holdsLock(tables);
-        events.forEach((effect, event) ->
-                images.put(
-                        new Pair(exchange, event.id()),
-                        Objects.requireNonNull(imageEvents.get(effect))));
+    /// @param originalEvents the original events, keyed by their permuted effect
+    /// @param permutedEventsByEffect the permuted events, keyed by their effect
+    void recordPermutedEvents(
+            Equivariance.Exchange swap,
+            Map<ImmutableIntArray, Event> originalEvents,
+            Map<ImmutableIntArray, Event> permutedEventsByEffect) {
+        assert Thread.holdsLock(transitionTables);
+        originalEvents.forEach((encodedEffect, event) ->
+                permutedEvents.put(
+                        new SwapEventKey(swap, event.id()),
+                        Objects.requireNonNull(permutedEventsByEffect.get(encodedEffect))));
     }
 
-    void check() {
-        assert Thread.holdsLock(tables);
-        int limit = uncheckedUpdates.size() + MAX_UNREACHED;
-        for (int i = 0; i < limit && !uncheckedUpdates.isEmpty(); i++) {
+    void checkNewUpdates() {
+        assert Thread.holdsLock(transitionTables);
+        int maxCheckCount = uncheckedUpdates.size() + MAX_UNREACHED_CHECKS;
+        for (int i = 0; i < maxCheckCount && !uncheckedUpdates.isEmpty(); i++) {
             var update = uncheckedUpdates.remove();
-            exchanges.forEach(exchange -> compare(update, exchange));
+            swaps.forEach(swap -> checkUpdate(update, swap));
         }
         uncheckedUpdates.clear();
     }
 
-    private void compare(Update update, Equivariance.Exchange exchange) {
-        var event = images.get(new Pair(exchange, update.event.id()));
-        if (event == null) {
+    private void checkUpdate(GhostUpdate update, Equivariance.Exchange swap) {
+        var permutedEvent = permutedEvents.get(new SwapEventKey(swap, update.event.id()));
+        if (permutedEvent == null) {
             return;
         }
-        var ghosts = tables.ghosts();
-        int slot = tables.ghostSlot();
-        int after = ghosts.after(update.ghost, update.event);
-        int image = exchange.images().id(slot, update.ghost);
-        int imageAfter = ghosts.after(image, event);
-        if (exchange.images().id(slot, after) != imageAfter) {
-            throw AsymmetryMistake.differs(
-                    ghosts.value(update.ghost).getClass(),
+        var ghostTable = transitionTables.ghostTable();
+        int ghostSlot = transitionTables.ghostSlot();
+        int nextGhostId = ghostTable.ghostIdAfter(update.ghostId, update.event);
+        int permutedGhostId = swap.images().id(ghostSlot, update.ghostId);
+        int nextPermutedGhostId = ghostTable.ghostIdAfter(permutedGhostId, permutedEvent);
+        if (swap.images().id(ghostSlot, nextGhostId) != nextPermutedGhostId) {
+            throw AsymmetryErrors.createMismatchError(
+                    ghostTable.value(update.ghostId).getClass(),
                     "ghost variables treat interchangeable hosts or values differently",
-                    exchange.words(),
-                    describe(update.ghost, update.event, after),
-                    describe(image, event, imageAfter));
+                    swap.words(),
+                    describeUpdate(update.ghostId, update.event, nextGhostId),
+                    describeUpdate(permutedGhostId, permutedEvent, nextPermutedGhostId));
         }
     }
 
-    private String describe(int ghost, Event event, int after) {
-        var ghosts = tables.ghosts();
-        var step =
+    private String describeUpdate(int ghostId, Event event, int nextGhostId) {
+        var ghostTable = transitionTables.ghostTable();
+        var stepText =
                 switch (event.step()) {
-                    case Step.Taken taken ->
-                            taken.action()
+                    case Step.Taken actionStep ->
+                            actionStep.action()
                                     + " at "
-                                    + taken.host()
-                                    + taken.received()
+                                    + actionStep.host()
+                                    + actionStep
+                                            .received()
                                             .map(packet -> " receiving " + packet)
                                             .orElse("");
-                    case Step.Shared shared -> shared.action().toString();
-                    case Step.Environmental other -> other.words();
+                    case Step.Shared sharedStep -> sharedStep.action().toString();
+                    case Step.Environmental environmentStep -> environmentStep.words();
                 };
-        return "from %s, %s leads to %s".formatted(ghosts.value(ghost), step, ghosts.value(after));
+        return "from %s, %s leads to %s"
+                .formatted(ghostTable.value(ghostId), stepText, ghostTable.value(nextGhostId));
     }
 }

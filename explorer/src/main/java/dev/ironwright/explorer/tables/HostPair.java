@@ -10,26 +10,38 @@ import java.util.stream.IntStream;
 
 /// An ordered pair of hosts that can execute a joint [PairAction], with its cached transitions.
 ///
-/// @param index the pair's index among all pairs
-/// @param actions the indexes of the actions that the first host initiates
+/// @param pairIndex the pair's index among all pairs
+/// @param actionIndexes the indexes of the actions that the first host initiates
 @SuppressWarnings("ArrayRecordComponent")
-record HostPair(int index, int host, int other, int[] actions, RowMap rows) {
+record HostPair(
+        int pairIndex,
+        int hostIndex,
+        int partnerIndex,
+        int[] actionIndexes,
+        RowMap transitionRows) {
 
     /// Returns all pairs that have an action for this clock value.
-    static List<HostPair> of(Instance instance, int tick) {
-        var actionsByHost = ActionsByHost.of(instance, PairAction.class, tick);
+    static List<HostPair> allWithActions(Instance instance, int clockTick) {
+        var actionsByHost =
+                ActionsByHost.actionIndexesByHost(instance, PairAction.class, clockTick);
         var hostPairs = new ArrayList<HostPair>();
-        for (int host = 0; host < actionsByHost.length; host++) {
-            for (int partnerHost = 0; partnerHost < actionsByHost.length; partnerHost++) {
-                var state = instance.role(partnerHost).state();
-                int[] actions =
-                        IntStream.of(actionsByHost[host])
-                                .filter(i -> partnerType(instance, i).isAssignableFrom(state))
+        for (int hostIndex = 0; hostIndex < actionsByHost.length; hostIndex++) {
+            for (int partnerIndex = 0; partnerIndex < actionsByHost.length; partnerIndex++) {
+                var partnerStateClass = instance.role(partnerIndex).state();
+                int[] actionIndexes =
+                        IntStream.of(actionsByHost[hostIndex])
+                                .filter(i ->
+                                        partnerType(instance, i)
+                                                .isAssignableFrom(partnerStateClass))
                                 .toArray();
-                if (partnerHost != host && actions.length > 0) {
+                if (partnerIndex != hostIndex && actionIndexes.length > 0) {
                     hostPairs.add(
                             new HostPair(
-                                    hostPairs.size(), host, partnerHost, actions, new RowMap()));
+                                    hostPairs.size(),
+                                    hostIndex,
+                                    partnerIndex,
+                                    actionIndexes,
+                                    new RowMap()));
                 }
             }
         }
@@ -37,11 +49,11 @@ record HostPair(int index, int host, int other, int[] actions, RowMap rows) {
     }
 
     /// Encodes a partner host and its state for a cell key.
-    static long key(int host, int state) {
-        return (long) host << Integer.SIZE | state;
+    static long packHostAndState(int hostIndex, int stateId) {
+        return (long) hostIndex << Integer.SIZE | stateId;
     }
 
-    private static Class<?> partnerType(Instance instance, int action) {
-        return instance.actions().get(action).type().other().orElseThrow();
+    private static Class<?> partnerType(Instance instance, int actionIndex) {
+        return instance.actions().get(actionIndex).type().other().orElseThrow();
     }
 }

@@ -25,31 +25,35 @@ import java.util.stream.IntStream;
 /// permuting a state does not touch model values.
 public final class Images {
 
-    private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
-    private static final int UNKNOWN = 0;
+    private static final VarHandle INT_ARRAY_HANDLE =
+            MethodHandles.arrayElementVarHandle(int[].class);
+    private static final int NOT_COMPUTED = 0;
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final UnaryOperator<Object> renaming;
-    private final int[] hosts;
-    private final Map<BoundAction, Integer> actions = new HashMap<>();
-    private final Map<Integer, Integer> actionImages = new HashMap<>();
-    private final int[] slots;
+    private final int[] permutedHostIndexes;
+    private final Map<BoundAction, Integer> indexByAction = new HashMap<>();
+    private final Map<Integer, Integer> permutedActionIndexes = new HashMap<>();
+    private final int[] permutedSlots;
     private final int journalIndex;
 
     /// The image of each id plus 1, by slot.
-    private volatile int[][] ids = new int[0][];
+    private volatile int[][] permutedIdsBySlot = new int[0][];
 
     /// @param renaming applies the permutation to any value, including host ids
-    public Images(Tables tables, UnaryOperator<Object> renaming) {
-        this.tables = tables;
+    public Images(Tables transitionTables, UnaryOperator<Object> renaming) {
+        this.transitionTables = transitionTables;
         this.renaming = renaming;
-        slots = new int[tables.width()];
-        synchronized (tables) {
-            journalIndex = tables.journal().register(this);
+        permutedSlots = new int[transitionTables.width()];
+        synchronized (transitionTables) {
+            journalIndex = transitionTables.journal().registerPermutation(this);
         }
-        hosts =
-                tables.instance().hosts().stream()
-                        .mapToInt(host -> tables.instance().indexOf((HostId) renaming.apply(host)))
+        permutedHostIndexes =
+                transitionTables.instance().hosts().stream()
+                        .mapToInt(hostId ->
+                                transitionTables
+                                        .instance()
+                                        .indexOf((HostId) renaming.apply(hostId)))
                         .toArray();
     }
 
@@ -59,31 +63,31 @@ public final class Images {
     }
 
     /// Returns the index of a host's image.
-    public int host(int host) {
-        return hosts[host];
+    public int host(int hostIndex) {
+        return permutedHostIndexes[hostIndex];
     }
 
-    /// Writes the permuted state to `into`.
+    /// Writes the permuted state to `permutedState`.
     ///
-    /// @param into holds 0 beyond the slots in use
-    public void of(int[] state, int[] into) {
-        int slotsInUse = tables.slots();
-        Arrays.fill(into, 0, slotsInUse, 0);
+    /// @param permutedState holds 0 beyond the slots in use
+    public void of(int[] state, int[] permutedState) {
+        int slotsInUse = transitionTables.slots();
+        Arrays.fill(permutedState, 0, slotsInUse, 0);
         for (int slot = 0; slot < slotsInUse; slot++) {
-            int id = state[slot];
-            if (id != 0 || slot < tables.firstChannelSlot()) {
-                into[slot(slot)] = id(slot, id);
+            int valueId = state[slot];
+            if (valueId != 0 || slot < transitionTables.firstChannelSlot()) {
+                permutedState[permutedSlot(slot)] = id(slot, valueId);
             }
         }
     }
 
     /// Returns true if the permutation maps the state to itself.
     public boolean fixes(int[] state) {
-        int slotsInUse = tables.slots();
+        int slotsInUse = transitionTables.slots();
         for (int slot = 0; slot < slotsInUse; slot++) {
-            int id = state[slot];
-            if ((id != 0 || slot < tables.firstChannelSlot())
-                    && state[slot(slot)] != id(slot, id)) {
+            int valueId = state[slot];
+            if ((valueId != 0 || slot < transitionTables.firstChannelSlot())
+                    && state[permutedSlot(slot)] != id(slot, valueId)) {
                 return false;
             }
         }
@@ -91,144 +95,159 @@ public final class Images {
     }
 
     /// Returns the slot to which the permutation moves the value of this slot.
-    int slot(int slot) {
-        if (slot < tables.hosts()) {
-            return hosts[slot];
+    int permutedSlot(int slot) {
+        if (slot < transitionTables.hosts()) {
+            return permutedHostIndexes[slot];
         }
-        int cached = (int) IDS.getAcquire(slots, slot);
-        return cached != UNKNOWN ? cached - 1 : computeSlot(slot);
+        int cachedSlotPlusOne = (int) INT_ARRAY_HANDLE.getAcquire(permutedSlots, slot);
+        return cachedSlotPlusOne != NOT_COMPUTED
+                ? cachedSlotPlusOne - 1
+                : computePermutedSlot(slot);
     }
 
-    private int computeSlot(int slot) {
-        int image = slot;
-        if (slot >= tables.firstChannelSlot()) {
-            synchronized (tables) {
-                var channel = tables.channelAt(slot);
-                image = tables.channel(hosts[channel.from()], hosts[channel.to()]).slot();
-                record(EntryKind.IMAGE_SLOT, slot, 0, image);
+    private int computePermutedSlot(int slot) {
+        int targetSlot = slot;
+        if (slot >= transitionTables.firstChannelSlot()) {
+            synchronized (transitionTables) {
+                var channel = transitionTables.channelAt(slot);
+                targetSlot =
+                        transitionTables
+                                .channel(
+                                        permutedHostIndexes[channel.from()],
+                                        permutedHostIndexes[channel.to()])
+                                .slot();
+                recordInJournal(EntryKind.IMAGE_SLOT, slot, 0, targetSlot);
             }
         }
-        IDS.setRelease(slots, slot, image + 1);
-        return image;
+        INT_ARRAY_HANDLE.setRelease(permutedSlots, slot, targetSlot + 1);
+        return targetSlot;
     }
 
     /// Returns the id of the permuted value, which is valid in the permuted slot.
-    public int id(int slot, int id) {
-        var cached = ids;
-        if (slot < cached.length && id < cached[slot].length) {
-            int image = (int) IDS.getAcquire(cached[slot], id);
-            if (image != UNKNOWN) {
-                return image - 1;
+    public int id(int slot, int valueId) {
+        var cachedIds = permutedIdsBySlot;
+        if (slot < cachedIds.length && valueId < cachedIds[slot].length) {
+            int permutedIdPlusOne = (int) INT_ARRAY_HANDLE.getAcquire(cachedIds[slot], valueId);
+            if (permutedIdPlusOne != NOT_COMPUTED) {
+                return permutedIdPlusOne - 1;
             }
         }
-        return compute(slot, id);
+        return computePermutedId(slot, valueId);
     }
 
-    private int compute(int slot, int id) {
-        synchronized (tables) {
-            int image = imageOf(slot, id);
-            var cachedIds = ids;
+    private int computePermutedId(int slot, int valueId) {
+        synchronized (transitionTables) {
+            int permutedId = internPermutedValue(slot, valueId);
+            var cachedIds = permutedIdsBySlot;
             if (slot >= cachedIds.length) {
-                int cached = cachedIds.length;
-                cachedIds = Arrays.copyOf(cachedIds, tables.slots());
-                Arrays.fill(cachedIds, cached, cachedIds.length, new int[0]);
+                int cachedSlotCount = cachedIds.length;
+                cachedIds = Arrays.copyOf(cachedIds, transitionTables.slots());
+                Arrays.fill(cachedIds, cachedSlotCount, cachedIds.length, new int[0]);
             }
-            if (id >= cachedIds[slot].length) {
+            if (valueId >= cachedIds[slot].length) {
                 cachedIds = cachedIds.clone();
-                cachedIds[slot] = Arrays.copyOf(cachedIds[slot], Math.max(16, 2 * (id + 1)));
+                cachedIds[slot] = Arrays.copyOf(cachedIds[slot], Math.max(16, 2 * (valueId + 1)));
             }
-            IDS.setRelease(cachedIds[slot], id, image + 1);
-            ids = cachedIds;
-            record(EntryKind.IMAGE, slot, id, image);
-            return image;
+            INT_ARRAY_HANDLE.setRelease(cachedIds[slot], valueId, permutedId + 1);
+            permutedIdsBySlot = cachedIds;
+            recordInJournal(EntryKind.IMAGE, slot, valueId, permutedId);
+            return permutedId;
         }
     }
 
-    private void record(EntryKind entryKind, int slot, int id, int image) {
-        tables.journal().record(entryKind, journalIndex, slot, id, image);
+    private void recordInJournal(EntryKind entryKind, int slot, int valueId, int permutedId) {
+        transitionTables.journal().record(entryKind, journalIndex, slot, valueId, permutedId);
     }
 
     /// Replays a journal entry. The caller must hold the lock on the tables.
-    void replay(EntryKind entryKind, int slot, int id) {
-        assert Thread.holdsLock(tables);
+    void replayJournalEntry(EntryKind entryKind, int slot, int valueId) {
+        assert Thread.holdsLock(transitionTables);
         switch (entryKind) {
-            case IMAGE_SLOT -> computeSlot(slot);
-            case IMAGE -> compute(slot, id);
-            case IMAGE_MESSAGE -> message(tables.channelAt(slot), id);
+            case IMAGE_SLOT -> computePermutedSlot(slot);
+            case IMAGE -> computePermutedId(slot, valueId);
+            case IMAGE_MESSAGE -> permutedMessageId(transitionTables.channelAt(slot), valueId);
             default ->
                     throw new IllegalArgumentException(
                             "expected a journal entry for a permutation, but found " + entryKind);
         }
     }
 
-    private int imageOf(int slot, int id) {
-        assert Thread.holdsLock(tables);
-        if (slot < tables.hosts()) {
-            var image = renaming.apply(tables.states(slot).value(id));
-            return tables.states(hosts[slot]).id(image);
+    private int internPermutedValue(int slot, int valueId) {
+        assert Thread.holdsLock(transitionTables);
+        if (slot < transitionTables.hosts()) {
+            var permutedValue = renaming.apply(transitionTables.states(slot).value(valueId));
+            return transitionTables.states(permutedHostIndexes[slot]).id(permutedValue);
         }
-        if (slot == tables.sharedSlot()) {
-            return tables.hasShared()
-                    ? tables.sharedValues().id(renaming.apply(tables.shared(id)))
-                    : id;
+        if (slot == transitionTables.sharedSlot()) {
+            return transitionTables.hasShared()
+                    ? transitionTables
+                            .sharedValues()
+                            .id(renaming.apply(transitionTables.shared(valueId)))
+                    : valueId;
         }
-        if (slot == tables.ghostSlot()) {
-            return tables.hasGhost() ? tables.ghostId(renaming.apply(tables.ghost(id))) : id;
+        if (slot == transitionTables.ghostSlot()) {
+            return transitionTables.hasGhost()
+                    ? transitionTables.ghostId(renaming.apply(transitionTables.ghost(valueId)))
+                    : valueId;
         }
-        if (slot < tables.firstChannelSlot()) {
-            var image = renaming.apply(tables.environment(id));
-            return tables.environments().id((Environment) image);
+        if (slot < transitionTables.firstChannelSlot()) {
+            var permutedValue = renaming.apply(transitionTables.environment(valueId));
+            return transitionTables.environments().id((Environment) permutedValue);
         }
-        var channel = tables.channelAt(slot);
-        var image = tables.channelAt(slot(slot));
-        var messages = channel.packets(id).stream().map(this::message).toList();
-        return image.contentOf(messages);
+        var channel = transitionTables.channelAt(slot);
+        var permutedValue = transitionTables.channelAt(permutedSlot(slot));
+        var permutedMessages =
+                channel.packets(valueId).stream().map(this::permutedMessage).toList();
+        return permutedValue.contentOf(permutedMessages);
     }
 
-    private Message message(Packet<?> packet) {
+    private Message permutedMessage(Packet<?> packet) {
         return (Message) renaming.apply(packet.message());
     }
 
     /// Returns the id of the permuted message in the permuted channel. The caller must hold
     /// the lock on the tables.
-    int message(Channel channel, int message) {
-        assert Thread.holdsLock(tables);
-        var image = tables.channelAt(slot(channel.slot()));
-        int cached = image.sent();
-        int id = image.message(message(channel.packet(message)));
-        if (image.sent() > cached) {
-            record(EntryKind.IMAGE_MESSAGE, channel.slot(), message, id);
+    int permutedMessageId(Channel channel, int messageId) {
+        assert Thread.holdsLock(transitionTables);
+        var permutedChannel = transitionTables.channelAt(permutedSlot(channel.slot()));
+        int knownMessageCount = permutedChannel.sent();
+        int permutedMessageId = permutedChannel.message(permutedMessage(channel.packet(messageId)));
+        if (permutedChannel.sent() > knownMessageCount) {
+            recordInJournal(EntryKind.IMAGE_MESSAGE, channel.slot(), messageId, permutedMessageId);
         }
-        return id;
+        return permutedMessageId;
     }
 
     /// Returns the ids of the permuted messages, sorted unless the network is ordered. The
     /// caller must hold the lock on the tables.
-    ImmutableIntArray messages(Channel channel, ImmutableIntArray messages) {
-        assert Thread.holdsLock(tables);
-        var images = messages.stream().map(each -> message(channel, each));
+    ImmutableIntArray permutedMessageIds(Channel channel, ImmutableIntArray messageIds) {
+        assert Thread.holdsLock(transitionTables);
+        var permutedIds =
+                messageIds.stream().map(messageId -> permutedMessageId(channel, messageId));
         return ImmutableIntArray.copyOf(
-                tables.instance().setup().network().ordered() ? images : images.sorted());
+                transitionTables.instance().setup().network().ordered()
+                        ? permutedIds
+                        : permutedIds.sorted());
     }
 
     /// Returns the index of the permuted action, or -1 if it does not exist. The caller must
     /// hold the lock on the tables.
-    int action(int action) {
-        assert Thread.holdsLock(tables);
-        return actionImages.computeIfAbsent(action, this::imageOfAction);
+    int permutedActionIndex(int actionIndex) {
+        assert Thread.holdsLock(transitionTables);
+        return permutedActionIndexes.computeIfAbsent(actionIndex, this::findPermutedAction);
     }
 
-    private int imageOfAction(int action) {
-        if (actions.isEmpty()) {
-            var boundActions = tables.instance().actions();
+    private int findPermutedAction(int actionIndex) {
+        if (indexByAction.isEmpty()) {
+            var boundActions = transitionTables.instance().actions();
             IntStream.range(0, boundActions.size())
-                    .forEach(i -> actions.put(boundActions.get(i), i));
+                    .forEach(i -> indexByAction.put(boundActions.get(i), i));
         }
-        var bound = tables.instance().actions().get(action);
-        var image =
+        var boundAction = transitionTables.instance().actions().get(actionIndex);
+        var permutedAction =
                 new BoundAction(
-                        bound.type(),
-                        (dev.ironwright.protocols.Action<?>) renaming.apply(bound.action()));
-        return actions.getOrDefault(image, -1);
+                        boundAction.type(),
+                        (dev.ironwright.protocols.Action<?>) renaming.apply(boundAction.action()));
+        return indexByAction.getOrDefault(permutedAction, -1);
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.environment.Ticks;
+import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.explorer.rows.RowMap;
-import dev.ironwright.explorer.steps.StepMistakes;
+import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
@@ -19,75 +19,88 @@ import java.util.function.Supplier;
 /// execute it.
 public final class InboxActions {
 
-    private final Tables tables;
-    private final int tick;
-    private final List<InboxAction> inboxActions = new ArrayList<>();
+    private final Tables transitionTables;
+    private final int clockTick;
+    private final List<HostInboxAction> inboxActions = new ArrayList<>();
 
     /// An inbox-reading action bound to one host, with its cached transitions.
     ///
-    /// @param index its index among all such bindings
-    record InboxAction(int index, int action, int host, InboxReader reader, RowMap rows) {}
+    /// @param readerIndex its index among all such bindings
+    record HostInboxAction(
+            int readerIndex,
+            int actionIndex,
+            int hostIndex,
+            InboxReader reader,
+            RowMap transitionRows) {}
 
-    /// @param tick the clock value that the actions read, or [Ticks#ANY]
-    InboxActions(Tables tables, int tick) {
-        this.tables = tables;
-        this.tick = tick;
-        for (int host = 0; host < tables.hosts(); host++) {
-            addReaders(host);
+    /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
+    InboxActions(Tables transitionTables, int clockTick) {
+        this.transitionTables = transitionTables;
+        this.clockTick = clockTick;
+        for (int hostIndex = 0; hostIndex < transitionTables.hosts(); hostIndex++) {
+            addReaders(hostIndex);
         }
     }
 
-    InboxAction[] all() {
-        return inboxActions.toArray(InboxAction[]::new);
+    HostInboxAction[] toArray() {
+        return inboxActions.toArray(HostInboxAction[]::new);
     }
 
-    private void addReaders(int host) {
-        var instance = tables.instance();
+    private void addReaders(int hostIndex) {
+        var instance = transitionTables.instance();
         for (int i = 0; i < instance.actions().size(); i++) {
-            var bound = instance.actions().get(i);
-            if (bound.action() instanceof ReadInbox<?, ?> inboxAction
-                    && Ticks.of(bound) == tick
-                    && appliesTo(bound, instance, host)) {
-                int index = inboxActions.size();
-                var reads = filter(bound, inboxAction);
-                var type = bound.type().message().orElseThrow();
+            var boundAction = instance.actions().get(i);
+            if (boundAction.action() instanceof ReadInbox<?, ?> inboxAction
+                    && ActionTicks.requiredTickOf(boundAction) == clockTick
+                    && appliesTo(boundAction, instance, hostIndex)) {
+                int readerIndex = inboxActions.size();
+                var messageFilter = messageFilterOf(boundAction, inboxAction);
+                var messageType = boundAction.type().message().orElseThrow();
                 var reader =
                         new InboxReader(
-                                tables, host, type, reads, tables.journal().at(tick), index);
-                inboxActions.add(new InboxAction(index, i, host, reader, new RowMap()));
+                                transitionTables,
+                                hostIndex,
+                                messageType,
+                                messageFilter,
+                                transitionTables.journal().recorderForTick(clockTick),
+                                readerIndex);
+                inboxActions.add(
+                        new HostInboxAction(readerIndex, i, hostIndex, reader, new RowMap()));
             }
         }
     }
 
     /// Returns true if the action applies to this host's role.
-    public static boolean appliesTo(BoundAction action, Instance instance, int host) {
-        return action.type().state().isAssignableFrom(instance.role(host).state());
+    public static boolean appliesTo(BoundAction action, Instance instance, int hostIndex) {
+        return action.type().state().isAssignableFrom(instance.role(hostIndex).state());
     }
 
     @SuppressWarnings("unchecked")
-    private <M extends Message> Predicate<Message> filter(
-            BoundAction bound, ReadInbox<?, M> inboxAction) {
-        var type = bound.type().message().orElseThrow();
+    private <M extends Message> Predicate<Message> messageFilterOf(
+            BoundAction boundAction, ReadInbox<?, M> inboxAction) {
+        var messageType = boundAction.type().message().orElseThrow();
         return message ->
-                type.isInstance(message)
-                        && reads(inboxAction.getClass(), () -> inboxAction.reads((M) message));
+                messageType.isInstance(message)
+                        && invokeFilter(
+                                inboxAction.getClass(), () -> inboxAction.reads((M) message));
     }
 
-    private boolean reads(Class<?> action, Supplier<Boolean> filter) {
-        return tables.invoke(
-                action,
+    private boolean invokeFilter(Class<?> actionClass, Supplier<Boolean> filterCall) {
+        return transitionTables.invoke(
+                actionClass,
                 "reads",
-                filter,
-                thrown ->
+                filterCall,
+                exception ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
-                                Mistake.Site.of(action, "reads"),
+                                Mistake.Site.of(actionClass, "reads"),
                                 "the inbox filter threw %s in the action %s%s"
                                         .formatted(
-                                                thrown.getClass().getSimpleName(),
-                                                action.getSimpleName(),
-                                                StepMistakes.detail(thrown)),
+                                                exception.getClass().getSimpleName(),
+                                                actionClass.getSimpleName(),
+                                                StepErrors.messageSuffix(exception)),
                                 UsualCause.of(
-                                        thrown, "Make `reads` handle every message of its type.")));
+                                        exception,
+                                        "Make `reads` handle every message of its type.")));
     }
 }

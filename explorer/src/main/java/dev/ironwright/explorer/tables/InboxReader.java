@@ -2,9 +2,9 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.AppendOnlyArray;
+import dev.ironwright.explorer.ids.IdSequenceCache;
 import dev.ironwright.explorer.ids.PairMap;
-import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.protocols.HostId;
@@ -30,283 +30,339 @@ import java.util.function.Predicate;
 /// Each channel's content is filtered to the relevant messages (a *view*), and the views are
 /// combined in channel order. States that differ only in other packets get the same id, and so
 /// share cached results.
-public final class InboxReader implements StepInput.Inboxes {
+public final class InboxReader implements StepInput.InboxInterner {
 
-    private static final VarHandle VIEWS = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final VarHandle INT_ARRAY_HANDLE =
+            MethodHandles.arrayElementVarHandle(int[].class);
     private static final int NOT_CACHED = -1;
 
     private static final Comparator<Packet<?>> BY_ENDPOINTS =
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
                     .thenComparing(Packet::destination);
-    private static final Comparator<View> BY_CHANNEL =
-            Comparator.comparing(view -> view.packets.getFirst(), BY_ENDPOINTS);
+    private static final Comparator<FilteredContent> BY_CHANNEL =
+            Comparator.comparing(
+                    filteredContent -> filteredContent.packets.getFirst(), BY_ENDPOINTS);
 
-    private final Tables tables;
-    private final int host;
-    private final Class<?> type;
-    private final Predicate<Message> reads;
+    private final Tables transitionTables;
+    private final int receiverIndex;
+    private final Class<?> messageType;
+    private final Predicate<Message> messageFilter;
     private final PairMap inboxIds = new PairMap();
-    private final Map<ViewKey, Integer> viewIds = new HashMap<>();
-    private final GrowingArray<View> views = new GrowingArray<>();
-    private final GrowingArray<int[]> inboxViews = new GrowingArray<>();
+    private final Map<FilteredContentKey, Integer> filteredContentIds = new HashMap<>();
+    private final AppendOnlyArray<FilteredContent> filteredContents = new AppendOnlyArray<>();
+    private final AppendOnlyArray<int[]> contentIdsByInbox = new AppendOnlyArray<>();
 
     private final Journal.Recorder journal;
     private final int journalIndex;
-    private volatile AllViews allViews =
-            new AllViews(-1, new ChannelViews[0], new ChannelViews[0], new ChannelViews[0]);
+    private volatile FilterCaches filterCaches =
+            new FilterCaches(
+                    -1,
+                    new ChannelFilterCache[0],
+                    new ChannelFilterCache[0],
+                    new ChannelFilterCache[0]);
 
     /// The filter caches of all channels, and of those that carry relevant messages. Rebuilt
     /// when a channel or message type first appears.
     ///
-    /// @param sorted the same as `read`, by source and destination instead of by slot
+    /// @param channelsByEndpoints the same as `readChannels`, by source and destination instead
+    ///     of by slot
     @SuppressWarnings("ArrayRecordComponent")
-    private record AllViews(
-            int kinds, ChannelViews[] all, ChannelViews[] read, ChannelViews[] sorted) {}
+    private record FilterCaches(
+            int messageTypeCount,
+            ChannelFilterCache[] allChannels,
+            ChannelFilterCache[] readChannels,
+            ChannelFilterCache[] channelsByEndpoints) {}
 
-    private record ViewKey(int slot, ImmutableIntArray messages) {}
+    private record FilteredContentKey(int channelSlot, ImmutableIntArray messageIds) {}
 
     /// The relevant messages of a channel content.
     ///
-    /// @param distinct their ids, without repetitions
+    /// @param distinctMessageIds their ids, without repetitions
     /// @param packets their packets, in the order of an inbox
-    private record View(ViewKey key, ImmutableIntArray distinct, List<Packet<?>> packets) {}
+    private record FilteredContent(
+            FilteredContentKey contentKey,
+            ImmutableIntArray distinctMessageIds,
+            List<Packet<?>> packets) {}
 
     /// Caches, for each content of one channel, the id of the messages that pass the inbox
     /// filter.
-    private final class ChannelViews {
+    private final class ChannelFilterCache {
         final Channel channel;
 
         /// The view of each content plus 1.
-        private volatile int[] views = new int[16];
+        private volatile int[] filteredIdByContent = new int[16];
 
-        ChannelViews(Channel channel) {
+        ChannelFilterCache(Channel channel) {
             this.channel = channel;
         }
 
-        int view(int content) {
-            var existingViews = views;
-            return content < existingViews.length
-                    ? (int) VIEWS.getAcquire(existingViews, content) - 1
+        int filteredContentId(int channelContentId) {
+            var cachedIds = filteredIdByContent;
+            return channelContentId < cachedIds.length
+                    ? (int) INT_ARRAY_HANDLE.getAcquire(cachedIds, channelContentId) - 1
                     : NOT_CACHED;
         }
 
         /// Stores the view id of a content. The caller must hold the lock on the tables.
-        void cache(int content, int view) {
-            assert Thread.holdsLock(tables);
-            if (content >= views.length) {
-                views = Arrays.copyOf(views, Math.max(2 * views.length, content + 1));
+        void cacheFilteredId(int channelContentId, int filteredContentId) {
+            assert Thread.holdsLock(transitionTables);
+            if (channelContentId >= filteredIdByContent.length) {
+                filteredIdByContent =
+                        Arrays.copyOf(
+                                filteredIdByContent,
+                                Math.max(2 * filteredIdByContent.length, channelContentId + 1));
             }
-            VIEWS.setRelease(views, content, view + 1);
+            INT_ARRAY_HANDLE.setRelease(
+                    filteredIdByContent, channelContentId, filteredContentId + 1);
         }
     }
 
     /// Creates a reader for all messages of a type.
     ///
-    /// @param host the index of the destination host, or -1 for all hosts
-    public InboxReader(Tables tables, int host, Class<?> type) {
-        this(tables, host, type, type::isInstance, (_, _, _, _, _) -> {}, -1);
+    /// @param receiverIndex the index of the destination host, or -1 for all hosts
+    public InboxReader(Tables transitionTables, int receiverIndex, Class<?> messageType) {
+        this(
+                transitionTables,
+                receiverIndex,
+                messageType,
+                messageType::isInstance,
+                (_, _, _, _, _) -> {},
+                -1);
     }
 
     /// Creates a reader that records its ids in the journal.
     ///
-    /// @param reads the message filter, which accepts only messages of `type`
+    /// @param messageFilter the message filter, which accepts only messages of `messageType`
     /// @param journalIndex the reader's index in journal entries
     InboxReader(
-            Tables tables,
-            int host,
-            Class<?> type,
-            Predicate<Message> reads,
+            Tables transitionTables,
+            int receiverIndex,
+            Class<?> messageType,
+            Predicate<Message> messageFilter,
             Journal.Recorder journal,
             int journalIndex) {
-        this.tables = tables;
-        this.type = type;
+        this.transitionTables = transitionTables;
+        this.messageType = messageType;
         this.journal = journal;
         this.journalIndex = journalIndex;
-        this.host = host;
-        this.reads = reads;
+        this.receiverIndex = receiverIndex;
+        this.messageFilter = messageFilter;
         var emptyContent = ImmutableIntArray.of();
-        views.add(new View(new ViewKey(-1, emptyContent), emptyContent, List.of()));
-        inboxViews.add(new int[0]);
+        filteredContents.add(
+                new FilteredContent(
+                        new FilteredContentKey(-1, emptyContent), emptyContent, List.of()));
+        contentIdsByInbox.add(new int[0]);
     }
 
     /// Returns the type of the messages that are read.
-    public Class<?> type() {
-        return type;
+    public Class<?> messageType() {
+        return messageType;
     }
 
     /// Returns true if this reader reads the channel.
-    public boolean covers(Channel channel) {
-        return host < 0 || channel.to() == host;
+    public boolean readsChannel(Channel channel) {
+        return receiverIndex < 0 || channel.to() == receiverIndex;
     }
 
     /// Returns the id of the inbox in this state, or 0 if it is empty.
     @Override
-    public int inbox(int[] state) {
-        int partialInbox = 0;
-        for (var cached : allViews().read) {
-            int content = state[cached.channel.slot()];
-            if (content != 0) {
-                partialInbox = extendInbox(partialInbox, view(cached, content));
+    public int inboxIdIn(int[] state) {
+        int partialInboxId = 0;
+        for (var filterCache : currentFilterCaches().readChannels) {
+            int channelContentId = state[filterCache.channel.slot()];
+            if (channelContentId != 0) {
+                partialInboxId =
+                        extendInbox(
+                                partialInboxId, filteredContentId(filterCache, channelContentId));
             }
         }
-        return partialInbox;
+        return partialInboxId;
     }
 
     /// Returns the view id of a channel content, or 0 if no message passes the filter.
-    public int view(Channel channel, int content) {
-        return view(allViews().all[channel.slot() - tables.firstChannelSlot()], content);
+    public int filteredContentId(Channel channel, int channelContentId) {
+        return filteredContentId(
+                currentFilterCaches()
+                        .allChannels[channel.slot() - transitionTables.firstChannelSlot()],
+                channelContentId);
     }
 
     /// Appends ids that identify the inbox in a state, without assigning an id to it.
-    public void addKey(int[] state, TupleMap.Key into) {
-        for (var cached : allViews().read) {
-            int view = view(cached, state[cached.channel.slot()]);
-            if (view != 0) {
-                into.add(view);
+    public void appendInboxKey(int[] state, IdSequenceCache.IdSequenceKey keyBuilder) {
+        for (var filterCache : currentFilterCaches().readChannels) {
+            int filteredContentId =
+                    filteredContentId(filterCache, state[filterCache.channel.slot()]);
+            if (filteredContentId != 0) {
+                keyBuilder.add(filteredContentId);
             }
         }
-        into.add(0);
+        keyBuilder.add(0);
     }
 
-    private int view(ChannelViews cached, int content) {
-        int cachedView = cached.view(content);
-        return cachedView == NOT_CACHED ? computeView(cached, content) : cachedView;
+    private int filteredContentId(ChannelFilterCache filterCache, int channelContentId) {
+        int cachedId = filterCache.filteredContentId(channelContentId);
+        return cachedId == NOT_CACHED ? computeFilteredId(filterCache, channelContentId) : cachedId;
     }
 
-    private AllViews allViews() {
-        var current = allViews;
-        return current.all.length == tables.channels().length && current.kinds == tables.kinds()
-                ? current
-                : refreshChannels();
+    private FilterCaches currentFilterCaches() {
+        var cachesSnapshot = filterCaches;
+        return cachesSnapshot.allChannels.length == transitionTables.channels().length
+                        && cachesSnapshot.messageTypeCount == transitionTables.kinds()
+                ? cachesSnapshot
+                : rebuildFilterCaches();
     }
 
-    private AllViews refreshChannels() {
-        synchronized (tables) {
-            var channels = tables.channels();
-            int knownChannelCount = allViews.all.length;
-            var viewsByChannel = Arrays.copyOf(allViews.all, channels.length);
-            for (int i = knownChannelCount; i < viewsByChannel.length; i++) {
-                viewsByChannel[i] = new ChannelViews(channels[i]);
+    private FilterCaches rebuildFilterCaches() {
+        synchronized (transitionTables) {
+            var channels = transitionTables.channels();
+            int knownChannelCount = filterCaches.allChannels.length;
+            var cachesByChannel = Arrays.copyOf(filterCaches.allChannels, channels.length);
+            for (int i = knownChannelCount; i < cachesByChannel.length; i++) {
+                cachesByChannel[i] = new ChannelFilterCache(channels[i]);
             }
             var readChannels =
-                    Arrays.stream(viewsByChannel)
-                            .filter(cached ->
-                                    covers(cached.channel) && cached.channel.carries(type))
-                            .toArray(ChannelViews[]::new);
-            var sorted = readChannels.clone();
-            Arrays.sort(sorted, Comparator.comparing(it -> it.channel.packet(0), BY_ENDPOINTS));
-            allViews = new AllViews(tables.kinds(), viewsByChannel, readChannels, sorted);
-            return allViews;
+                    Arrays.stream(cachesByChannel)
+                            .filter(filterCache ->
+                                    readsChannel(filterCache.channel)
+                                            && filterCache.channel.carries(messageType))
+                            .toArray(ChannelFilterCache[]::new);
+            var channelsByEndpoints = readChannels.clone();
+            Arrays.sort(
+                    channelsByEndpoints,
+                    Comparator.comparing(it -> it.channel.packet(0), BY_ENDPOINTS));
+            filterCaches =
+                    new FilterCaches(
+                            transitionTables.kinds(),
+                            cachesByChannel,
+                            readChannels,
+                            channelsByEndpoints);
+            return filterCaches;
         }
     }
 
-    private int computeView(ChannelViews cached, int content) {
-        synchronized (tables) {
-            int existing = cached.view(content);
-            if (existing != NOT_CACHED) {
-                return existing;
+    private int computeFilteredId(ChannelFilterCache filterCache, int channelContentId) {
+        synchronized (transitionTables) {
+            int cachedId = filterCache.filteredContentId(channelContentId);
+            if (cachedId != NOT_CACHED) {
+                return cachedId;
             }
-            var channel = cached.channel;
-            var messageIds = channel.content(content);
+            var channel = filterCache.channel;
+            var messageIds = channel.content(channelContentId);
             var relevantMessages = ImmutableIntArray.builder(messageIds.length());
             for (int i = 0; i < messageIds.length(); i++) {
-                if (reads.test(channel.packet(messageIds.get(i)).message())) {
+                if (messageFilter.test(channel.packet(messageIds.get(i)).message())) {
                     relevantMessages.add(messageIds.get(i));
                 }
             }
             var filteredContent = relevantMessages.build().trimmed();
-            int id =
+            int filteredContentId =
                     filteredContent.isEmpty()
                             ? 0
-                            : viewId(new ViewKey(channel.slot(), filteredContent));
-            cached.cache(content, id);
-            journal.record(Journal.EntryKind.SEEN, journalIndex, channel.slot(), content, id);
-            return id;
+                            : internFilteredContent(
+                                    new FilteredContentKey(channel.slot(), filteredContent));
+            filterCache.cacheFilteredId(channelContentId, filteredContentId);
+            journal.record(
+                    Journal.EntryKind.SEEN,
+                    journalIndex,
+                    channel.slot(),
+                    channelContentId,
+                    filteredContentId);
+            return filteredContentId;
         }
     }
 
-    private int viewId(ViewKey key) {
-        assert Thread.holdsLock(tables);
-        var existingId = viewIds.putIfAbsent(key, views.size());
+    private int internFilteredContent(FilteredContentKey contentKey) {
+        assert Thread.holdsLock(transitionTables);
+        var existingId = filteredContentIds.putIfAbsent(contentKey, filteredContents.size());
         if (existingId != null) {
             return existingId;
         }
-        var channel = tables.channelAt(key.slot());
-        var messages = new ArrayList<>(key.messages().asList());
-        var distinct = ImmutableIntArray.copyOf(new LinkedHashSet<>(messages));
-        if (!tables.instance().setup().network().ordered()) {
-            messages.sort(Comparator.comparingLong(channel::hash));
+        var channel = transitionTables.channelAt(contentKey.channelSlot());
+        var messageIds = new ArrayList<>(contentKey.messageIds().asList());
+        var distinctMessageIds = ImmutableIntArray.copyOf(new LinkedHashSet<>(messageIds));
+        if (!transitionTables.instance().setup().network().ordered()) {
+            messageIds.sort(Comparator.comparingLong(channel::hash));
         }
-        var packets = new ArrayList<Packet<?>>(messages.size());
-        for (int message : messages) {
-            packets.add(channel.packet(message));
+        var packets = new ArrayList<Packet<?>>(messageIds.size());
+        for (int messageId : messageIds) {
+            packets.add(channel.packet(messageId));
         }
-        return views.add(new View(key, distinct, packets));
+        return filteredContents.add(new FilteredContent(contentKey, distinctMessageIds, packets));
     }
 
-    /// Appends one channel's relevant packets (`view`) to a partly built inbox, and returns
-    /// the id of the resulting inbox.
-    private int extendInbox(int partialInbox, int view) {
-        if (view == 0) {
-            return partialInbox;
+    /// Appends one channel's relevant packets (`filteredContentId`) to a partly built inbox, and
+    /// returns the id of the resulting inbox.
+    private int extendInbox(int partialInboxId, int filteredContentId) {
+        if (filteredContentId == 0) {
+            return partialInboxId;
         }
-        int existingId = inboxIds.get(partialInbox, view);
-        return existingId == PairMap.ABSENT ? computeFold(partialInbox, view) : existingId;
+        int existingId = inboxIds.get(partialInboxId, filteredContentId);
+        return existingId == PairMap.ABSENT
+                ? computeExtendedInbox(partialInboxId, filteredContentId)
+                : existingId;
     }
 
-    int computeFold(int partialInbox, int view) {
-        synchronized (tables) {
-            int existing = inboxIds.get(partialInbox, view);
-            if (existing != PairMap.ABSENT) {
-                return existing;
+    int computeExtendedInbox(int partialInboxId, int filteredContentId) {
+        synchronized (transitionTables) {
+            int cachedId = inboxIds.get(partialInboxId, filteredContentId);
+            if (cachedId != PairMap.ABSENT) {
+                return cachedId;
             }
-            var all =
+            var extendedContentIds =
                     Arrays.copyOf(
-                            inboxViews.get(partialInbox), inboxViews.get(partialInbox).length + 1);
-            all[all.length - 1] = view;
-            inboxViews.add(all);
-            int id = inboxViews.size() - 1;
-            inboxIds.put(partialInbox, view, id);
-            journal.record(Journal.EntryKind.FOLDED, journalIndex, partialInbox, view, id);
-            return id;
+                            contentIdsByInbox.get(partialInboxId),
+                            contentIdsByInbox.get(partialInboxId).length + 1);
+            extendedContentIds[extendedContentIds.length - 1] = filteredContentId;
+            contentIdsByInbox.add(extendedContentIds);
+            int inboxId = contentIdsByInbox.size() - 1;
+            inboxIds.put(partialInboxId, filteredContentId, inboxId);
+            journal.record(
+                    Journal.EntryKind.FOLDED,
+                    journalIndex,
+                    partialInboxId,
+                    filteredContentId,
+                    inboxId);
+            return inboxId;
         }
     }
 
     /// Returns the distinct message ids in a view.
-    public ImmutableIntArray messagesOfView(int view) {
-        return views.get(view).distinct;
+    public ImmutableIntArray distinctMessageIds(int filteredContentId) {
+        return filteredContents.get(filteredContentId).distinctMessageIds;
     }
 
     /// Returns the packets of an inbox, sorted by source and destination, then by send order on
     /// an ordered network or by hash otherwise.
-    public List<Packet<?>> packets(int inbox) {
-        var viewList = new ArrayList<View>();
-        for (int view : inboxViews.get(inbox)) {
-            viewList.add(views.get(view));
+    public List<Packet<?>> packets(int inboxId) {
+        var channelContents = new ArrayList<FilteredContent>();
+        for (int filteredContentId : contentIdsByInbox.get(inboxId)) {
+            channelContents.add(filteredContents.get(filteredContentId));
         }
-        viewList.sort(BY_CHANNEL);
-        return concatenated(viewList);
+        channelContents.sort(BY_CHANNEL);
+        return concatenatePackets(channelContents);
     }
 
     /// Returns the same as `packets(inbox(state))`, without assigning an id to the inbox.
     public List<Packet<?>> packets(int[] state) {
-        var viewList = new ArrayList<View>();
-        for (var cached : allViews().sorted) {
-            viewList.add(views.get(view(cached, state[cached.channel.slot()])));
+        var channelContents = new ArrayList<FilteredContent>();
+        for (var filterCache : currentFilterCaches().channelsByEndpoints) {
+            channelContents.add(
+                    filteredContents.get(
+                            filteredContentId(filterCache, state[filterCache.channel.slot()])));
         }
-        return concatenated(viewList);
+        return concatenatePackets(channelContents);
     }
 
-    private static List<Packet<?>> concatenated(List<View> inboxViews) {
-        int size = 0;
-        for (var view : inboxViews) {
-            size += view.packets.size();
+    private static List<Packet<?>> concatenatePackets(List<FilteredContent> channelContents) {
+        int packetCount = 0;
+        for (var filteredContent : channelContents) {
+            packetCount += filteredContent.packets.size();
         }
-        var packets = new Packet<?>[size];
-        int next = 0;
-        for (var view : inboxViews) {
-            for (int i = 0; i < view.packets.size(); i++) {
-                packets[next++] = view.packets.get(i);
+        var packets = new Packet<?>[packetCount];
+        int nextIndex = 0;
+        for (var filteredContent : channelContents) {
+            for (int i = 0; i < filteredContent.packets.size(); i++) {
+                packets[nextIndex++] = filteredContent.packets.get(i);
             }
         }
         return List.of(packets);
@@ -314,22 +370,26 @@ public final class InboxReader implements StepInput.Inboxes {
 
     /// Returns the id of the permuted inbox in another reader. The caller must hold the lock on
     /// the tables.
-    int image(int inbox, Images images, InboxReader targetReader) {
-        assert Thread.holdsLock(tables);
+    int permutedInboxId(int inboxId, Images swapMapping, InboxReader targetReader) {
+        assert Thread.holdsLock(transitionTables);
         var permutedContents = new TreeMap<Integer, ImmutableIntArray>();
-        for (int view : inboxViews.get(inbox)) {
-            var key = views.get(view).key;
-            var channel = tables.channelAt(key.slot());
-            permutedContents.put(images.slot(key.slot()), images.messages(channel, key.messages()));
+        for (int filteredContentId : contentIdsByInbox.get(inboxId)) {
+            var contentKey = filteredContents.get(filteredContentId).contentKey;
+            var channel = transitionTables.channelAt(contentKey.channelSlot());
+            permutedContents.put(
+                    swapMapping.permutedSlot(contentKey.channelSlot()),
+                    swapMapping.permutedMessageIds(channel, contentKey.messageIds()));
         }
-        int partialInbox = 0;
-        for (var entry : permutedContents.entrySet()) {
-            partialInbox =
+        int partialInboxId = 0;
+        for (var slotContent : permutedContents.entrySet()) {
+            partialInboxId =
                     targetReader.extendInbox(
-                            partialInbox,
-                            targetReader.viewId(new ViewKey(entry.getKey(), entry.getValue())));
+                            partialInboxId,
+                            targetReader.internFilteredContent(
+                                    new FilteredContentKey(
+                                            slotContent.getKey(), slotContent.getValue())));
         }
-        return partialInbox;
+        return partialInboxId;
     }
 
     /// Returns true if the filter throws. That error is reported later, when a state that
@@ -337,20 +397,21 @@ public final class InboxReader implements StepInput.Inboxes {
     @Override
     public boolean mayRead(Message message) {
         try {
-            return reads.test(message);
+            return messageFilter.test(message);
         } catch (MistakeException _) {
             return true;
         }
     }
 
-    boolean reads(Message message) {
-        return reads.test(message);
+    boolean acceptsMessage(Message message) {
+        return messageFilter.test(message);
     }
 
     /// Returns the host's inbox with this id, as a model value.
     @Override
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public Inbox<?> value(int inbox) {
-        return new Inbox(tables.instance().hosts().get(host), (List) packets(inbox));
+    public Inbox<?> inboxWithId(int inboxId) {
+        return new Inbox(
+                transitionTables.instance().hosts().get(receiverIndex), (List) packets(inboxId));
     }
 }

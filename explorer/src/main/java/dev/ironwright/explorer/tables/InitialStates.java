@@ -2,7 +2,7 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.collect.Lists;
 
-import dev.ironwright.explorer.steps.StepMistakes;
+import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 /// variables that satisfy the setup's `where` conditions.
 final class InitialStates {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final BooleanSupplier shouldContinue;
 
     /// @param shouldContinue polled before each combination; returns false to stop
-    InitialStates(Tables tables, BooleanSupplier shouldContinue) {
-        this.tables = tables;
+    InitialStates(Tables transitionTables, BooleanSupplier shouldContinue) {
+        this.transitionTables = transitionTables;
         this.shouldContinue = shouldContinue;
     }
 
@@ -39,39 +39,45 @@ final class InitialStates {
     ///
     /// @throws MistakeException if there are none
     /// @throws LimitReachedException if the enumeration is stopped
-    List<int[]> all() {
-        assert Thread.holdsLock(tables);
+    List<int[]> enumerateAll() {
+        assert Thread.holdsLock(transitionTables);
         requireHostsOrShared();
-        var combinations = combinations();
-        var states = new ArrayList<int[]>();
-        for (var moves : combinations) {
+        var hostStartCombinations = hostStartCombinations();
+        var initialStates = new ArrayList<int[]>();
+        for (var initialMoves : hostStartCombinations) {
             if (!shouldContinue.getAsBoolean()) {
                 throw new LimitReachedException();
             }
-            for (var starts : starts(moves)) {
-                if (allows(starts)) {
-                    states.add(state(moves, starts));
+            for (var startValues : candidateStartValues(initialMoves)) {
+                if (satisfiesWhereConditions(startValues)) {
+                    initialStates.add(encodeState(initialMoves, startValues));
                 }
             }
         }
-        if (states.isEmpty()) {
-            throw allExcludedError(combinations);
+        if (initialStates.isEmpty()) {
+            throw allExcludedError(hostStartCombinations);
         }
-        return states;
+        return initialStates;
     }
 
-    private List<List<Move<?>>> combinations() {
-        var starts = IntStream.range(0, tables.hosts()).mapToObj(this::starts).toList();
+    private List<List<Move<?>>> hostStartCombinations() {
+        var initialMovesByHost =
+                IntStream.range(0, transitionTables.hosts())
+                        .mapToObj(this::initialMovesOf)
+                        .toList();
         try {
-            return Lists.cartesianProduct(starts);
+            return Lists.cartesianProduct(initialMovesByHost);
         } catch (IllegalArgumentException _) {
-            var maxStatesPerHost = starts.stream().mapToInt(List::size).max().orElse(0);
+            var maxStatesPerHost = initialMovesByHost.stream().mapToInt(List::size).max().orElse(0);
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
-                            Mistake.Site.of(tables.instance().model().type(), "setup"),
+                            Mistake.Site.of(transitionTables.instance().model().type(), "setup"),
                             ("there are more than %d initial states, because %d hosts"
                                             + " have up to %d each")
-                                    .formatted(Integer.MAX_VALUE, tables.hosts(), maxStatesPerHost),
+                                    .formatted(
+                                            Integer.MAX_VALUE,
+                                            transitionTables.hosts(),
+                                            maxStatesPerHost),
                             "Reduce the number of hosts, or the number of initial"
                                     + " states per host.")
                     .asException();
@@ -79,7 +85,7 @@ final class InitialStates {
     }
 
     private void requireHostsOrShared() {
-        if (tables.hosts() == 0 && !tables.hasShared()) {
+        if (transitionTables.hosts() == 0 && !transitionTables.hasShared()) {
             throw noInitialStateError(
                     Optional.empty(),
                     "the setup has no hosts and no shared variables",
@@ -89,21 +95,24 @@ final class InitialStates {
 
     /// Returns the error to throw when the model's `where` conditions reject every initial
     /// state. If a single condition rejects them all, the error points to that condition.
-    private MistakeException allExcludedError(List<List<Move<?>>> combinations) {
-        var candidateStates = combinations.stream().flatMap(each -> starts(each).stream()).toList();
+    private MistakeException allExcludedError(List<List<Move<?>>> hostStartCombinations) {
+        var candidateStates =
+                hostStartCombinations.stream()
+                        .flatMap(combination -> candidateStartValues(combination).stream())
+                        .toList();
         return noInitialStateError(
-                tables.instance().setup().excluding(candidateStates),
+                transitionTables.instance().setup().excluding(candidateStates),
                 "there is no initial state: `where` rejects every combination"
                         + " of the initial states of %d hosts (%d tried)"
-                                .formatted(tables.hosts(), candidateStates.size()),
+                                .formatted(transitionTables.hosts(), candidateStates.size()),
                 "Increase the bounds or weaken the condition. For two hosts of one"
                         + " role, it must hold in both orders unless it is written"
                         + " `where(Host.class, (a, b) -> …)`.");
     }
 
     private MistakeException noInitialStateError(
-            Optional<StackTraceElement> location, String problem, String usualCause) {
-        var site =
+            Optional<StackTraceElement> location, String problem, String remedyHint) {
+        var errorSite =
                 location.map(it ->
                                 new Mistake.Site(
                                         it.getClassName(),
@@ -111,29 +120,31 @@ final class InitialStates {
                                         it.getLineNumber(),
                                         Optional.empty(),
                                         Optional.empty()))
-                        .orElseGet(
-                                () -> Mistake.Site.of(tables.instance().model().type(), "setup"));
-        return new Mistake(Mistake.Kind.NO_INITIAL_STATE, site, problem, usualCause).asException();
+                        .orElseGet(() ->
+                                Mistake.Site.of(
+                                        transitionTables.instance().model().type(), "setup"));
+        return new Mistake(Mistake.Kind.NO_INITIAL_STATE, errorSite, problem, remedyHint)
+                .asException();
     }
 
-    private boolean allows(List<?> starts) {
-        var setup = tables.instance().setup();
-        var type = tables.instance().model().type();
-        return tables.invoke(
-                type,
+    private boolean satisfiesWhereConditions(List<?> startValues) {
+        var setup = transitionTables.instance().setup();
+        var modelClass = transitionTables.instance().model().type();
+        return transitionTables.invoke(
+                modelClass,
                 "setup",
-                () -> setup.allows(starts),
-                thrown ->
+                () -> setup.allows(startValues),
+                exception ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
-                                Mistake.Site.of(type, "setup"),
+                                Mistake.Site.of(modelClass, "setup"),
                                 "a `where` condition threw %s for the initial states %s%s"
                                         .formatted(
-                                                thrown.getClass().getSimpleName(),
-                                                starts,
-                                                StepMistakes.detail(thrown)),
+                                                exception.getClass().getSimpleName(),
+                                                startValues,
+                                                StepErrors.messageSuffix(exception)),
                                 UsualCause.of(
-                                        thrown,
+                                        exception,
                                         "Make the condition handle every combination of"
                                                 + " initial states.")));
     }
@@ -141,122 +152,138 @@ final class InitialStates {
     /// Returns one candidate initial state for each initial value of the shared variables.
     /// Each is a list of the hosts' states followed by that value. Without shared variables,
     /// returns just the list of the hosts' states.
-    private List<List<Object>> starts(List<Move<?>> moves) {
-        var hosts = moves.stream().<Object>map(Move::next).toList();
-        var shared = tables.instance().setup().shared();
-        return shared.isEmpty()
-                ? List.of(hosts)
-                : shared.stream()
-                        .map(value -> Stream.concat(hosts.stream(), Stream.of(value)).toList())
+    private List<List<Object>> candidateStartValues(List<Move<?>> initialMoves) {
+        var hostStates = initialMoves.stream().<Object>map(Move::next).toList();
+        var initialSharedValues = transitionTables.instance().setup().shared();
+        return initialSharedValues.isEmpty()
+                ? List.of(hostStates)
+                : initialSharedValues.stream()
+                        .map(sharedValue ->
+                                Stream.concat(hostStates.stream(), Stream.of(sharedValue)).toList())
                         .toList();
     }
 
-    private int[] state(List<Move<?>> moves, List<Object> starts) {
-        var state = new int[tables.width()];
-        if (tables.hasShared()) {
-            state[tables.sharedSlot()] = tables.sharedValues().id(starts.getLast());
+    private int[] encodeState(List<Move<?>> initialMoves, List<Object> startValues) {
+        var state = new int[transitionTables.width()];
+        if (transitionTables.hasShared()) {
+            state[transitionTables.sharedSlot()] =
+                    transitionTables.sharedValues().id(startValues.getLast());
         }
-        tables.instance()
+        transitionTables
+                .instance()
                 .setup()
                 .ghost()
-                .ifPresent(ghost -> state[tables.ghostSlot()] = tables.ghostId(ghost));
-        if (tables.hasEnvironment()) {
-            state[tables.environmentSlot()] = tables.environments().initial();
+                .ifPresent(ghost ->
+                        state[transitionTables.ghostSlot()] = transitionTables.ghostId(ghost));
+        if (transitionTables.hasEnvironment()) {
+            state[transitionTables.environmentSlot()] = transitionTables.environments().initial();
         }
-        var sentMessages = new LinkedHashMap<Long, List<Message>>();
-        for (int host = 0; host < tables.hosts(); host++) {
-            state[host] = internInitialState(host, moves.get(host).next());
-            for (var send : moves.get(host).sent()) {
-                long pair = (long) host << 32 | indexOf(send.to(), host);
-                sentMessages.computeIfAbsent(pair, _ -> new ArrayList<>()).add(send.message());
+        var sentMessagesByChannel = new LinkedHashMap<Long, List<Message>>();
+        for (int hostIndex = 0; hostIndex < transitionTables.hosts(); hostIndex++) {
+            state[hostIndex] = internInitialState(hostIndex, initialMoves.get(hostIndex).next());
+            for (var send : initialMoves.get(hostIndex).sent()) {
+                long channelKey = (long) hostIndex << 32 | destinationIndex(send.to(), hostIndex);
+                sentMessagesByChannel
+                        .computeIfAbsent(channelKey, _ -> new ArrayList<>())
+                        .add(send.message());
             }
         }
-        for (var entry : sentMessages.entrySet()) {
-            var channel = tables.channel((int) (entry.getKey() >> 32), entry.getKey().intValue());
-            state[channel.slot()] = channel.contentOf(entry.getValue());
+        for (var channelMessages : sentMessagesByChannel.entrySet()) {
+            var channel =
+                    transitionTables.channel(
+                            (int) (channelMessages.getKey() >> 32),
+                            channelMessages.getKey().intValue());
+            state[channel.slot()] = channel.contentOf(channelMessages.getValue());
         }
         return state;
     }
 
-    private int internInitialState(int host, Object start) {
+    private int internInitialState(int hostIndex, Object initialState) {
         try {
-            return tables.states(host).id(start);
+            return transitionTables.states(hostIndex).id(initialState);
         } catch (MistakeException e) {
             var error = e.mistake();
-            var model = tables.instance().model().type();
+            var modelClass = transitionTables.instance().model().type();
             var originalSite =
                     error.site().member().isEmpty()
-                            ? Mistake.Site.of(model, "setup")
+                            ? Mistake.Site.of(modelClass, "setup")
                             : error.site();
-            var site =
+            var errorSite =
                     new Mistake.Site(
                             originalSite.type(),
                             originalSite.member(),
                             originalSite.line(),
                             Optional.empty(),
-                            Optional.of(tables.instance().hosts().get(host) + " = " + start));
+                            Optional.of(
+                                    transitionTables.instance().hosts().get(hostIndex)
+                                            + " = "
+                                            + initialState));
             throw new MistakeException(
-                    new Mistake(error.kind(), site, error.what(), error.usualCause()), e);
+                    new Mistake(error.kind(), errorSite, error.what(), error.usualCause()), e);
         }
     }
 
-    private int indexOf(HostId to, int sender) {
-        int index = tables.instance().indexOf(to);
-        if (index >= 0) {
-            return index;
+    private int destinationIndex(HostId destination, int senderIndex) {
+        int hostIndex = transitionTables.instance().indexOf(destination);
+        if (hostIndex >= 0) {
+            return hostIndex;
         }
         throw new Mistake(
                         Mistake.Kind.NO_SUCH_HOST,
-                        Mistake.Site.of(tables.instance().model().type(), "setup"),
+                        Mistake.Site.of(transitionTables.instance().model().type(), "setup"),
                         ("%s sends an initial packet to %s, which does not exist; the"
                                         + " hosts are %s")
                                 .formatted(
-                                        tables.instance().hosts().get(sender),
-                                        to,
-                                        tables.instance().hosts()),
+                                        transitionTables.instance().hosts().get(senderIndex),
+                                        destination,
+                                        transitionTables.instance().hosts()),
                         "Take host ids from the `Local` passed to the host's initializer.")
                 .asException();
     }
 
-    private List<Move<?>> starts(int host) {
-        var start = start(tables.instance().role(host), tables.local(host));
-        List<? extends Move<?>> moves =
-                switch (start) {
+    private List<Move<?>> initialMovesOf(int hostIndex) {
+        var initializerOutcome =
+                invokeInitializer(
+                        transitionTables.instance().role(hostIndex),
+                        transitionTables.local(hostIndex));
+        List<? extends Move<?>> initialMoves =
+                switch (initializerOutcome) {
                     case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var choices) -> choices;
+                    case Outcome.OneOf<?>(var alternativeMoves) -> alternativeMoves;
                     case Outcome.Skip<?> _, Outcome.Stay<?> _ -> List.of();
                 };
-        if (moves.isEmpty()) {
+        if (initialMoves.isEmpty()) {
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
-                            Mistake.Site.of(tables.instance().model().type(), "setup"),
+                            Mistake.Site.of(transitionTables.instance().model().type(), "setup"),
                             "%s has no initial state, because its initializer returned %s"
                                     .formatted(
-                                            tables.instance().hosts().get(host),
-                                            StepMistakes.describe(start)),
+                                            transitionTables.instance().hosts().get(hostIndex),
+                                            StepErrors.describe(initializerOutcome)),
                             "Return a state, as in `at -> Outcome.to(…)`.")
                     .asException();
         }
-        return List.copyOf(moves);
+        return List.copyOf(initialMoves);
     }
 
-    private <H> Outcome<H> start(Setup.Role<H> role, Local localContext) {
-        return tables.invoke(
+    private <H> Outcome<H> invokeInitializer(Setup.Role<H> role, Local localContext) {
+        return transitionTables.invoke(
                 role.state(),
                 "start",
                 () ->
                         Objects.requireNonNull(
                                 role.start().apply(localContext), "the initializer returned null"),
-                thrown ->
+                exception ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
-                                Mistake.Site.of(tables.instance().model().type(), "setup"),
+                                Mistake.Site.of(
+                                        transitionTables.instance().model().type(), "setup"),
                                 "the initializer threw %s for %s%s"
                                         .formatted(
-                                                thrown.getClass().getSimpleName(),
+                                                exception.getClass().getSimpleName(),
                                                 localContext.self(),
-                                                StepMistakes.detail(thrown)),
+                                                StepErrors.messageSuffix(exception)),
                                 UsualCause.of(
-                                        thrown, "Check that the setup supports these bounds.")));
+                                        exception, "Check that the setup supports these bounds.")));
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.primitives.ImmutableLongArray;
 
-import dev.ironwright.explorer.environment.Ticks;
+import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.explorer.rows.LocalCell;
 
 import java.util.ArrayList;
@@ -69,77 +69,87 @@ public final class Journal {
     /// One journaled computation, with its arguments and result hashes.
     ///
     /// @param resultHashes a hash for each action evaluated, then one for the overall result
-    /// @param tick the clock value that the actions read, or [Ticks#ANY]
+    /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
     record Entry(
-            EntryKind entryKind, int tick, int a, int b, int c, ImmutableLongArray resultHashes) {
+            EntryKind entryKind,
+            int clockTick,
+            int firstArgument,
+            int secondArgument,
+            int thirdArgument,
+            ImmutableLongArray resultHashes) {
 
         /// Returns the encoded length in words.
-        int length() {
-            return (tick == Ticks.ANY ? 2 : 3) + resultHashes.length();
+        int lengthInWords() {
+            return (clockTick == ActionTicks.ANY_TICK ? 2 : 3) + resultHashes.length();
         }
     }
 
     /// Appends journal entries for the actions that read one particular clock value.
     @FunctionalInterface
     interface Recorder {
-        void record(EntryKind entryKind, int a, int b, int c, long result);
+        void record(
+                EntryKind entryKind,
+                int firstArgument,
+                int secondArgument,
+                int thirdArgument,
+                long resultHash);
     }
 
     /// Marks an entry that ends with an extra word, its tick.
-    private static final long TIMED = Long.MIN_VALUE;
+    private static final long HAS_TICK_FLAG = Long.MIN_VALUE;
 
-    private static final EntryKind[] KINDS = EntryKind.values();
+    private static final EntryKind[] ENTRY_KINDS = EntryKind.values();
     private static final int KIND_SHIFT = 56;
-    private static final int COUNT_SHIFT = 32;
-    private static final int COUNT_MASK = (1 << 24) - 1;
+    private static final int HASH_COUNT_SHIFT = 32;
+    private static final int HASH_COUNT_MASK = (1 << 24) - 1;
 
-    private final Object lock;
-    private long[] entryData = new long[1 << 10];
-    private int size;
-    private final List<LocalCell> evaluatedSteps = new ArrayList<>();
-    private long[] resultHashes = new long[16];
-    private int pendingCount;
-    private final List<Images> renamings = new ArrayList<>();
+    private final Object tablesLock;
+    private long[] encodedEntries = new long[1 << 10];
+    private int usedWordCount;
+    private final List<LocalCell> lastActionResults = new ArrayList<>();
+    private long[] pendingHashes = new long[16];
+    private int pendingHashCount;
+    private final List<Images> permutations = new ArrayList<>();
     private Runnable symmetryCheck = () -> {};
-    private boolean recording;
-    private boolean nested;
+    private boolean isRecording;
+    private boolean isInNestedComputation;
 
     /// Creates a journal that belongs to no tables.
     public Journal() {
         this(new Object());
     }
 
-    /// @param lock the lock on the tables
-    Journal(Object lock) {
-        this.lock = lock;
+    /// @param tablesLock the lock on the tables
+    Journal(Object tablesLock) {
+        this.tablesLock = tablesLock;
     }
 
     /// Starts recording.
     public void begin() {
-        synchronized (lock) {
-            recording = true;
+        synchronized (tablesLock) {
+            isRecording = true;
         }
     }
 
-    boolean isOn() {
-        return recording;
+    boolean isRecording() {
+        return isRecording;
     }
 
     /// Registers a permutation, and returns its index for journal entries.
-    int register(Images images) {
-        assert Thread.holdsLock(lock);
-        renamings.add(images);
-        return renamings.size() - 1;
+    int registerPermutation(Images permutation) {
+        assert Thread.holdsLock(tablesLock);
+        permutations.add(permutation);
+        return permutations.size() - 1;
     }
 
-    Images renaming(int index) {
-        return renamings.get(index);
+    Images permutationAt(int index) {
+        return permutations.get(index);
     }
 
     /// Sets the symmetry check to run on replay.
-    void setSymmetryCheck(Runnable computation) {
-        assert Thread.holdsLock(lock);
-        symmetryCheck = computation;
+    void setSymmetryCheck(Runnable checkTask) {
+        assert Thread.holdsLock(tablesLock);
+        symmetryCheck = checkTask;
     }
 
     void runSymmetryCheck() {
@@ -148,111 +158,143 @@ public final class Journal {
 
     /// Records a computation as one entry. Nested computations are omitted, because replay
     /// repeats them in the same order.
-    void recordAsOne(EntryKind entryKind, Runnable computation) {
-        assert Thread.holdsLock(lock);
-        nested = true;
+    void recordAsSingleEntry(EntryKind entryKind, Runnable computation) {
+        assert Thread.holdsLock(tablesLock);
+        isInNestedComputation = true;
         try {
             computation.run();
         } finally {
-            nested = false;
+            isInNestedComputation = false;
         }
-        record(entryKind, 0, 0, 0, pendingCount);
+        record(entryKind, 0, 0, 0, pendingHashCount);
     }
 
     /// Adds a cell's result hash to the next entry.
-    void evaluated(LocalCell stepResult, long outcomeHash) {
-        assert Thread.holdsLock(lock);
-        if (recording) {
-            if (pendingCount == 0) {
-                evaluatedSteps.clear();
+    void addActionResult(LocalCell actionResult, long outcomeHash) {
+        assert Thread.holdsLock(tablesLock);
+        if (isRecording) {
+            if (pendingHashCount == 0) {
+                lastActionResults.clear();
             }
-            evaluatedSteps.add(stepResult);
+            lastActionResults.add(actionResult);
             addResultHash(outcomeHash);
         }
     }
 
     /// Discards the pending result hashes, which an earlier entry already contains.
-    void skip() {
-        assert Thread.holdsLock(lock);
-        pendingCount = 0;
+    void discardPendingHashes() {
+        assert Thread.holdsLock(tablesLock);
+        pendingHashCount = 0;
     }
 
     /// Returns the cells of the most recent entry.
-    List<LocalCell> cells() {
-        return evaluatedSteps;
+    List<LocalCell> lastActionResults() {
+        return lastActionResults;
     }
 
     private void addResultHash(long resultHash) {
-        if (pendingCount == resultHashes.length) {
-            resultHashes = Arrays.copyOf(resultHashes, 2 * pendingCount);
+        if (pendingHashCount == pendingHashes.length) {
+            pendingHashes = Arrays.copyOf(pendingHashes, 2 * pendingHashCount);
         }
-        resultHashes[pendingCount++] = resultHash;
+        pendingHashes[pendingHashCount++] = resultHash;
     }
 
-    /// Appends an entry. `a`, `b` and `c` are its arguments, such as a host index.
+    /// Appends an entry. `firstArgument`, `secondArgument` and `thirdArgument` are its
+    /// arguments, such as a host index.
     ///
-    /// @param result a hash of the result
-    void record(EntryKind entryKind, int a, int b, int c, long result) {
-        append(entryKind, Ticks.ANY, a, b, c, result);
+    /// @param resultHash a hash of the result
+    void record(
+            EntryKind entryKind,
+            int firstArgument,
+            int secondArgument,
+            int thirdArgument,
+            long resultHash) {
+        appendEntry(
+                entryKind,
+                ActionTicks.ANY_TICK,
+                firstArgument,
+                secondArgument,
+                thirdArgument,
+                resultHash);
     }
 
     /// Returns a recorder for the actions that read this clock value.
-    Recorder at(int tick) {
-        return (entryKind, a, b, c, result) -> append(entryKind, tick, a, b, c, result);
+    Recorder recorderForTick(int clockTick) {
+        return (entryKind, firstArgument, secondArgument, thirdArgument, resultHash) ->
+                appendEntry(
+                        entryKind,
+                        clockTick,
+                        firstArgument,
+                        secondArgument,
+                        thirdArgument,
+                        resultHash);
     }
 
     @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the format
-    private void append(EntryKind entryKind, int tick, int a, int b, int c, long result) {
-        assert Thread.holdsLock(lock);
-        if (!recording || nested) {
+    private void appendEntry(
+            EntryKind entryKind,
+            int clockTick,
+            int firstArgument,
+            int secondArgument,
+            int thirdArgument,
+            long resultHash) {
+        assert Thread.holdsLock(tablesLock);
+        if (!isRecording || isInNestedComputation) {
             return;
         }
-        if (pendingCount == 0) {
-            evaluatedSteps.clear();
+        if (pendingHashCount == 0) {
+            lastActionResults.clear();
         }
-        addResultHash(result);
-        reserve(3 + pendingCount);
-        entryData[size++] =
-                (tick == Ticks.ANY ? 0 : TIMED)
+        addResultHash(resultHash);
+        ensureCapacity(3 + pendingHashCount);
+        encodedEntries[usedWordCount++] =
+                (clockTick == ActionTicks.ANY_TICK ? 0 : HAS_TICK_FLAG)
                         | (long) entryKind.ordinal() << KIND_SHIFT
-                        | (long) pendingCount << COUNT_SHIFT
-                        | a & 0xFFFFFFFFL;
-        entryData[size++] = (long) b << Integer.SIZE | c & 0xFFFFFFFFL;
-        System.arraycopy(resultHashes, 0, entryData, size, pendingCount);
-        size += pendingCount;
-        if (tick != Ticks.ANY) {
-            entryData[size++] = tick;
+                        | (long) pendingHashCount << HASH_COUNT_SHIFT
+                        | firstArgument & 0xFFFFFFFFL;
+        encodedEntries[usedWordCount++] =
+                (long) secondArgument << Integer.SIZE | thirdArgument & 0xFFFFFFFFL;
+        System.arraycopy(pendingHashes, 0, encodedEntries, usedWordCount, pendingHashCount);
+        usedWordCount += pendingHashCount;
+        if (clockTick != ActionTicks.ANY_TICK) {
+            encodedEntries[usedWordCount++] = clockTick;
         }
-        pendingCount = 0;
+        pendingHashCount = 0;
     }
 
-    private void reserve(int extraWords) {
-        if (size + extraWords > entryData.length) {
-            entryData = Arrays.copyOf(entryData, Math.max(2 * entryData.length, size + extraWords));
+    private void ensureCapacity(int extraWords) {
+        if (usedWordCount + extraWords > encodedEntries.length) {
+            encodedEntries =
+                    Arrays.copyOf(
+                            encodedEntries,
+                            Math.max(2 * encodedEntries.length, usedWordCount + extraWords));
         }
     }
 
     /// Removes and returns the entries recorded since the last call.
     public ImmutableLongArray drain() {
-        synchronized (lock) {
-            var entries = ImmutableLongArray.copyOf(Arrays.copyOf(entryData, size));
-            size = 0;
-            pendingCount = 0;
-            return entries;
+        synchronized (tablesLock) {
+            var drainedEntries =
+                    ImmutableLongArray.copyOf(Arrays.copyOf(encodedEntries, usedWordCount));
+            usedWordCount = 0;
+            pendingHashCount = 0;
+            return drainedEntries;
         }
     }
 
     /// Decodes the entry at an offset in drained data.
-    static Entry entry(ImmutableLongArray drainedEntries, int offset) {
+    static Entry decodeEntry(ImmutableLongArray drainedEntries, int offset) {
         long firstWord = drainedEntries.get(offset);
         long secondWord = drainedEntries.get(offset + 1);
-        int count = (int) (firstWord >>> COUNT_SHIFT) & COUNT_MASK;
+        int hashCount = (int) (firstWord >>> HASH_COUNT_SHIFT) & HASH_COUNT_MASK;
         return new Entry(
-                KINDS[(int) ((firstWord & ~TIMED) >>> KIND_SHIFT)],
-                (firstWord & TIMED) == 0 ? Ticks.ANY : (int) drainedEntries.get(offset + 2 + count),
+                ENTRY_KINDS[(int) ((firstWord & ~HAS_TICK_FLAG) >>> KIND_SHIFT)],
+                (firstWord & HAS_TICK_FLAG) == 0
+                        ? ActionTicks.ANY_TICK
+                        : (int) drainedEntries.get(offset + 2 + hashCount),
                 (int) firstWord,
                 (int) (secondWord >> Integer.SIZE),
                 (int) secondWord,
-                drainedEntries.subArray(offset + 2, offset + 2 + count));
+                drainedEntries.subArray(offset + 2, offset + 2 + hashCount));
     }
 }

@@ -14,44 +14,58 @@ import java.util.NoSuchElementException;
 /// changed since it was written.
 final class JournalReplay {
 
-    private final Tables tables;
-    private final AllRows rows;
-    private final Ghosts ghosts;
-    private final Transitions transitions;
+    private final Tables transitionTables;
+    private final AllRows rowTables;
+    private final GhostVariableTable ghostTable;
+    private final TransitionApplier transitions;
 
-    JournalReplay(Tables tables, AllRows rows, Ghosts ghosts, Transitions transitions) {
-        this.tables = tables;
-        this.rows = rows;
-        this.ghosts = ghosts;
+    JournalReplay(
+            Tables transitionTables,
+            AllRows rowTables,
+            GhostVariableTable ghostTable,
+            TransitionApplier transitions) {
+        this.transitionTables = transitionTables;
+        this.rowTables = rowTables;
+        this.ghostTable = ghostTable;
         this.transitions = transitions;
     }
 
     /// Replays a journal into empty tables. The caller must hold the lock on the tables.
     ///
     /// @throws CheckpointException if a result differs
-    void replay(ImmutableLongArray journal) {
-        assert Thread.holdsLock(tables);
-        tables.journal().begin();
+    void replay(ImmutableLongArray encodedJournal) {
+        assert Thread.holdsLock(transitionTables);
+        transitionTables.journal().begin();
         int offset = 0;
-        while (offset < journal.length()) {
-            var entry = Journal.entry(journal, offset);
-            var expected = journal.subArray(offset, offset + entry.length());
-            replay(entry);
-            var replayedEntry = tables.journal().drain();
-            if (!replayedEntry.equals(expected)) {
+        while (offset < encodedJournal.length()) {
+            var entry = Journal.decodeEntry(encodedJournal, offset);
+            var savedEntry = encodedJournal.subArray(offset, offset + entry.lengthInWords());
+            replayEntry(entry);
+            var replayedEntry = transitionTables.journal().drain();
+            if (!replayedEntry.equals(savedEntry)) {
                 throw CheckpointException.modelChanged(describeDifference(entry, replayedEntry));
             }
-            offset += entry.length();
+            offset += entry.lengthInWords();
         }
     }
 
-    private void replay(Entry entry) {
+    private void replayEntry(Entry entry) {
         try {
             switch (entry.entryKind()) {
-                case INITIAL -> tables.initial();
-                case SENT -> transitions.sending(tables.channelAt(entry.a()), entry.b(), entry.c());
-                case TAKEN -> transitions.taking(tables.channelAt(entry.a()), entry.b(), entry.c());
-                case GHOST -> ghosts.after(entry.a(), ghosts.event(entry.b()));
+                case INITIAL -> transitionTables.initial();
+                case SENT ->
+                        transitions.contentIdAfterSend(
+                                transitionTables.channelAt(entry.firstArgument()),
+                                entry.secondArgument(),
+                                entry.thirdArgument());
+                case TAKEN ->
+                        transitions.contentIdAfterReceive(
+                                transitionTables.channelAt(entry.firstArgument()),
+                                entry.secondArgument(),
+                                entry.thirdArgument());
+                case GHOST ->
+                        ghostTable.ghostIdAfter(
+                                entry.firstArgument(), ghostTable.event(entry.secondArgument()));
                 case OWN,
                         CHANNEL,
                         PACKET,
@@ -66,12 +80,16 @@ final class JournalReplay {
                         CHANNEL_FAULTS,
                         HOST_STATES,
                         HOSTS ->
-                        rows.replay(entry);
+                        rowTables.replayJournalEntry(entry);
                 case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE ->
-                        tables.journal()
-                                .renaming(entry.a())
-                                .replay(entry.entryKind(), entry.b(), entry.c());
-                case SYMMETRY_CHECK -> tables.journal().runSymmetryCheck();
+                        transitionTables
+                                .journal()
+                                .permutationAt(entry.firstArgument())
+                                .replayJournalEntry(
+                                        entry.entryKind(),
+                                        entry.secondArgument(),
+                                        entry.thirdArgument());
+                case SYMMETRY_CHECK -> transitionTables.journal().runSymmetryCheck();
             }
         } catch (MistakeException e) {
             throw CheckpointException.modelChanged(e.mistake().what());
@@ -86,14 +104,14 @@ final class JournalReplay {
             case SENT, TAKEN -> "the network differs";
             case GHOST ->
                     "a step has a different effect on the ghost variables "
-                            + ghosts.value(entry.a());
+                            + ghostTable.value(entry.firstArgument());
             case SEEN, FOLDED ->
-                    "the inbox filter differs in the action " + rows.inboxAction(entry);
+                    "the inbox filter differs in the action " + rowTables.inboxActionName(entry);
             case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE -> "the declared symmetry differs";
             case ENVIRONMENT, CHANNEL_FAULTS -> "the faults or clocks differ";
             case CRASH ->
                     "a crash has a different result for "
-                            + tables.instance().hosts().get(entry.a());
+                            + transitionTables.instance().hosts().get(entry.firstArgument());
             case OWN,
                     CHANNEL,
                     PACKET,
@@ -111,24 +129,24 @@ final class JournalReplay {
     /// Describes the first action evaluation whose replayed result differs from the result
     /// recorded in the journal.
     private String describeFirstDifference(Entry entry, ImmutableLongArray replayedEntry) {
-        var evaluatedSteps = tables.journal().cells();
-        var expected = entry.resultHashes();
-        for (int i = 0; i < evaluatedSteps.size(); i++) {
-            if (i >= expected.length() || expected.get(i) != replayedEntry.get(2 + i)) {
-                return describeCell(evaluatedSteps.get(i));
+        var actionResults = transitionTables.journal().lastActionResults();
+        var savedHashes = entry.resultHashes();
+        for (int i = 0; i < actionResults.size(); i++) {
+            if (i >= savedHashes.length() || savedHashes.get(i) != replayedEntry.get(2 + i)) {
+                return describeChangedResult(actionResults.get(i));
             }
         }
         return "the actions or their order differ";
     }
 
-    private String describeCell(LocalCell stepResult) {
-        var instance = tables.instance();
+    private String describeChangedResult(LocalCell actionResult) {
+        var instance = transitionTables.instance();
         var labels = new Labels(instance.bounds().getClass());
-        int host = stepResult.key().host();
+        int hostIndex = actionResult.key().host();
         return "the action %s has a different result for %s in the state %s"
                 .formatted(
-                        labels.of(stepResult.action().action()),
-                        host < 0 ? "shared" : instance.hosts().get(host),
-                        stepResult.state());
+                        labels.of(actionResult.action().action()),
+                        hostIndex < 0 ? "shared" : instance.hosts().get(hostIndex),
+                        actionResult.state());
     }
 }

@@ -5,7 +5,7 @@ package dev.ironwright.explorer.tables;
 public interface SlotValues {
 
     /// Returns the value of a host, the shared or ghost variables, or the environment.
-    Object value(int slot, int id);
+    Object value(int slot, int valueId);
 
     /// Returns true if the slot holds temporary ids.
     default boolean isDirect(int slot) {

@@ -18,8 +18,8 @@ import dev.ironwright.explorer.rows.PacketNumbers;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
+import dev.ironwright.explorer.steps.HostlessContext;
 import dev.ironwright.explorer.steps.ModelInvoker;
-import dev.ironwright.explorer.steps.NoHost;
 import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
@@ -53,103 +53,122 @@ import java.util.stream.Stream;
 public final class Tables implements SlotValues {
 
     private final Instance instance;
-    private final List<GlobalState> starts;
-    private final Optional<Trace> leadIn;
+    private final List<GlobalState> startStates;
+    private final Optional<Trace> prefixTrace;
     private final Optimizations optimizations;
-    private final int hosts;
-    private final Local[] locals;
-    private final List<Interner> states;
-    private final Interner shared;
+    private final int hostCount;
+    private final Local[] hostContexts;
+    private final List<Interner> hostStateInterners;
+    private final Interner sharedInterner;
 
     /// The values of each host, and of the shared and ghost variables.
-    private final Interner[] bySlot;
+    private final Interner[] internersBySlot;
 
     private final HostId[] hostIds;
-    private final Cells stepCache;
+    private final ActionResultCache actionResultCache;
     private final ModelInvoker invoker;
-    private final Ghosts ghosts;
+    private final GhostVariableTable ghostTable;
     private final Journal journal = new Journal(this);
-    private final AllRows rows;
+    private final AllRows rowTables;
     private final @Nullable Environments environments;
-    private final int firstChannel;
+    private final int firstChannelSlot;
     private final Channels channels;
     private final PacketBits packetBits;
-    private final Transitions transitions;
-    private final StepsPastLastTick stepsPastLastTick = new StepsPastLastTick(this);
+    private final TransitionApplier transitionApplier;
+    private final ClockBoundCheck clockBoundCheck = new ClockBoundCheck(this);
 
     public Tables(Instance instance) {
         this(instance, List.of());
     }
 
     /// Creates tables for a search from the given states instead of the initial states.
-    public Tables(Instance instance, List<GlobalState> starts) {
-        this(instance, starts, Optional.empty(), Optimizations.ON, Transitions::new);
+    public Tables(Instance instance, List<GlobalState> startStates) {
+        this(instance, startStates, Optional.empty(), Optimizations.ON, TransitionApplier::new);
     }
 
-    public Tables(Instance instance, Optimizations mode) {
-        this(instance, List.of(), Optional.empty(), mode, Transitions::new);
+    public Tables(Instance instance, Optimizations optimizations) {
+        this(instance, List.of(), Optional.empty(), optimizations, TransitionApplier::new);
     }
 
     /// Creates tables for a search that continues from the end of a trace.
-    public static Tables after(Instance instance, Trace execution) {
-        return after(instance, execution, Optimizations.ON);
+    public static Tables after(Instance instance, Trace prefixTrace) {
+        return after(instance, prefixTrace, Optimizations.ON);
     }
 
-    public static Tables after(Instance instance, Trace execution, Optimizations mode) {
-        var last = List.of(execution.last());
-        return new Tables(instance, last, Optional.of(execution), mode, Transitions::new);
+    public static Tables after(Instance instance, Trace prefixTrace, Optimizations optimizations) {
+        var startStates = List.of(prefixTrace.last());
+        return new Tables(
+                instance,
+                startStates,
+                Optional.of(prefixTrace),
+                optimizations,
+                TransitionApplier::new);
     }
 
-    /// @param transitions creates the object that computes successors and fingerprints
+    /// @param applierFactory creates the object that computes successors and fingerprints
     Tables(
             Instance instance,
-            List<GlobalState> starts,
-            Optional<Trace> leadIn,
+            List<GlobalState> startStates,
+            Optional<Trace> prefixTrace,
             Optimizations optimizations,
-            BiFunction<Tables, Ghosts, Transitions> transitions) {
+            BiFunction<Tables, GhostVariableTable, TransitionApplier> applierFactory) {
         this.instance = instance;
-        this.starts = List.copyOf(starts);
-        this.leadIn = leadIn;
+        this.startStates = List.copyOf(startStates);
+        this.prefixTrace = prefixTrace;
         this.optimizations = optimizations;
-        hosts = instance.hosts().size();
-        locals =
-                IntStream.range(0, Math.max(1, hosts))
-                        .mapToObj(host -> hosts == 0 ? new NoHost(instance) : instance.local(host))
+        hostCount = instance.hosts().size();
+        hostContexts =
+                IntStream.range(0, Math.max(1, hostCount))
+                        .mapToObj(hostIndex ->
+                                hostCount == 0
+                                        ? new HostlessContext(instance)
+                                        : instance.local(hostIndex))
                         .toArray(Local[]::new);
         hostIds = instance.hosts().toArray(HostId[]::new);
         var equivalence = StateEquivalence.of(instance.model());
-        shared = new Interner("shared", equivalence);
-        states =
+        sharedInterner = new Interner("shared", equivalence);
+        hostStateInterners =
                 instance.hosts().stream()
-                        .map(host -> new Interner(host.toString(), equivalence))
+                        .map(hostIndex -> new Interner(hostIndex.toString(), equivalence))
                         .toList();
         invoker = new ModelInvoker(instance);
-        ghosts = new Ghosts(this, invoker, instance.setup().ghost(), journal);
-        bySlot =
-                Stream.concat(states.stream(), Stream.of(shared, ghosts.values()))
+        ghostTable = new GhostVariableTable(this, invoker, instance.setup().ghost(), journal);
+        internersBySlot =
+                Stream.concat(
+                                hostStateInterners.stream(),
+                                Stream.of(sharedInterner, ghostTable.interner()))
                         .toArray(Interner[]::new);
-        stepCache = new Cells(this, invoker);
+        actionResultCache = new ActionResultCache(this, invoker);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
-        firstChannel = hosts + (environments == null ? 2 : 3);
+        firstChannelSlot = hostCount + (environments == null ? 2 : 3);
         channels =
-                new Channels(instance, firstChannel, optimizations.isEager(), this::receives, this);
-        packetBits = new PacketBits(channels, firstChannel);
-        rows = new AllRows(this, stepCache, optimizations.threshold(RowList.MANY, 4));
-        this.transitions = transitions.apply(this, ghosts);
+                new Channels(
+                        instance,
+                        firstChannelSlot,
+                        optimizations.isEager(),
+                        this::canReceive,
+                        this);
+        packetBits = new PacketBits(channels, firstChannelSlot);
+        rowTables =
+                new AllRows(
+                        this,
+                        actionResultCache,
+                        optimizations.threshold(TransitionRowStore.DEFAULT_EVICTION_INTERVAL, 4));
+        this.transitionApplier = applierFactory.apply(this, ghostTable);
     }
 
-    private boolean receives(int host, Message message) {
-        return rows.receives(host, message);
+    private boolean canReceive(int hostIndex, Message message) {
+        return rowTables.canReceive(hostIndex, message);
     }
 
     /// Returns the trace from whose end the search starts, if any.
     public Optional<Trace> leadIn() {
-        return leadIn;
+        return prefixTrace;
     }
 
     /// Returns true if the search does not start from the model's initial states.
     public boolean beginsElsewhere() {
-        return !starts.isEmpty();
+        return !startStates.isEmpty();
     }
 
     /// Returns the journal of id assignments.
@@ -162,7 +181,7 @@ public final class Tables implements SlotValues {
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
     public void replayJournal(ImmutableLongArray savedJournal) {
         synchronized (this) {
-            new JournalReplay(this, rows, ghosts, transitions).replay(savedJournal);
+            new JournalReplay(this, rowTables, ghostTable, transitionApplier).replay(savedJournal);
         }
     }
 
@@ -182,45 +201,45 @@ public final class Tables implements SlotValues {
     }
 
     /// Returns the context that the actions of a host receive.
-    public Local local(int host) {
-        return locals[host];
+    public Local local(int hostIndex) {
+        return hostContexts[hostIndex];
     }
 
     /// Returns the id of the host with this index.
-    public HostId hostId(int host) {
-        return hostIds[host];
+    public HostId hostId(int hostIndex) {
+        return hostIds[hostIndex];
     }
 
     /// Returns the length of a state vector, with room for all possible channels.
     public int width() {
-        return firstChannel + hosts * hosts;
+        return firstChannelSlot + hostCount * hostCount;
     }
 
     /// Returns the number of slots in use. All later slots hold 0.
     public int slots() {
-        return firstChannel + channels.all().length;
+        return firstChannelSlot + channels.all().length;
     }
 
     public int hosts() {
-        return hosts;
+        return hostCount;
     }
 
     public int sharedSlot() {
-        return hosts;
+        return hostCount;
     }
 
     public int ghostSlot() {
-        return hosts + 1;
+        return hostCount + 1;
     }
 
     /// Returns the slot of the environment. Valid only if [#hasEnvironment] is true.
     public int environmentSlot() {
-        return hosts + 2;
+        return hostCount + 2;
     }
 
     /// Returns the slot of the first channel. All later slots are channels too.
     public int firstChannelSlot() {
-        return firstChannel;
+        return firstChannelSlot;
     }
 
     /// Returns true if the model has faults or clocks.
@@ -229,8 +248,10 @@ public final class Tables implements SlotValues {
     }
 
     /// Returns the environment with the given id.
-    public Environment environment(int id) {
-        return environments == null ? Environments.calm(instance) : environments.value(id);
+    public Environment environment(int environmentId) {
+        return environments == null
+                ? Environments.calm(instance)
+                : environments.value(environmentId);
     }
 
     public Environments environments() {
@@ -250,48 +271,48 @@ public final class Tables implements SlotValues {
 
     /// Returns the channel of a slot.
     public Channel channelAt(int slot) {
-        return channels.all()[slot - firstChannel];
+        return channels.all()[slot - firstChannelSlot];
     }
 
-    public Channel channel(int from, int to) {
-        return channels.between(from, to);
+    public Channel channel(int senderIndex, int receiverIndex) {
+        return channels.between(senderIndex, receiverIndex);
     }
 
-    public Interner states(int host) {
-        return states.get(host);
+    public Interner states(int hostIndex) {
+        return hostStateInterners.get(hostIndex);
     }
 
     public Interner ghostValues() {
-        return ghosts.values();
+        return ghostTable.interner();
     }
 
     public Interner sharedValues() {
-        return shared;
+        return sharedInterner;
     }
 
     /// Returns the host state with the given id.
-    public Object state(int host, int id) {
-        return states.get(host).value(id);
+    public Object state(int hostIndex, int valueId) {
+        return hostStateInterners.get(hostIndex).value(valueId);
     }
 
     /// Returns the shared variables with the given id.
-    public Object shared(int id) {
-        return shared.value(id);
+    public Object shared(int valueId) {
+        return sharedInterner.value(valueId);
     }
 
     /// Returns the ghost variables with the given id.
-    public Object ghost(int id) {
-        return ghosts.value(id);
+    public Object ghost(int valueId) {
+        return ghostTable.value(valueId);
     }
 
     @Override
-    public Object value(int slot, int id) {
-        return slot <= ghostSlot() ? values(slot).value(id) : environment(id);
+    public Object value(int slot, int valueId) {
+        return slot <= ghostSlot() ? values(slot).value(valueId) : environment(valueId);
     }
 
     /// Returns the values of a host, or of the shared or ghost variables.
     public Interner values(int slot) {
-        return bySlot[slot];
+        return internersBySlot[slot];
     }
 
     public PacketBits packetBits() {
@@ -314,15 +335,15 @@ public final class Tables implements SlotValues {
         return invoker;
     }
 
-    public int ghostId(Object value) {
+    public int ghostId(Object ghostValue) {
         synchronized (this) {
-            return ghosts.id(value);
+            return ghostTable.intern(ghostValue);
         }
     }
 
     /// Returns the id of the ghost variables after an event.
-    public int ghostAfter(int ghost, Event event) {
-        return ghosts.after(ghost, event);
+    public int ghostAfter(int ghostId, Event event) {
+        return ghostTable.ghostIdAfter(ghostId, event);
     }
 
     public boolean hasShared() {
@@ -336,40 +357,40 @@ public final class Tables implements SlotValues {
     /// Returns the number of cached action evaluations, which may lag behind concurrent
     /// updates.
     public int cells() {
-        return stepCache.size();
+        return actionResultCache.resultCount();
     }
 
     /// Returns the number of rows.
     public int rowCount() {
         synchronized (this) {
-            return rows.size();
+            return rowTables.rowCount();
         }
     }
 
     /// Returns the coverage that each use of a row contributes.
-    public RowUse useOfRow(int id) {
+    public RowUse useOfRow(int transitionRowId) {
         synchronized (this) {
-            return rows.use(id);
+            return rowTables.coverageOfRow(transitionRowId);
         }
     }
 
-    Cells cellTable() {
-        return stepCache;
+    ActionResultCache actionResultCache() {
+        return actionResultCache;
     }
 
     public AllRows rowTable() {
-        return rows;
+        return rowTables;
     }
 
-    Ghosts ghosts() {
-        return ghosts;
+    GhostVariableTable ghostTable() {
+        return ghostTable;
     }
 
     /// Returns every action evaluation as model values.
     public List<Cell> cellValues() {
         synchronized (this) {
-            rows.restoreEvicted();
-            return stepCache.all();
+            rowTables.restoreEvictedRows();
+            return actionResultCache.allResults();
         }
     }
 
@@ -378,21 +399,21 @@ public final class Tables implements SlotValues {
     /// @throws MistakeException if a result differs
     public void verify() {
         synchronized (this) {
-            stepCache.verify();
+            actionResultCache.verifyDeterminism();
         }
     }
 
     /// Runs model code other than an action, such as a claim, subject to the timeout of
     /// [#hanging].
     ///
-    /// @param toMistake converts an exception into a model error
+    /// @param toModelError converts an exception into a model error
     public <T> T invoke(
-            Class<?> type,
-            String method,
-            Supplier<T> code,
-            Function<Throwable, Mistake> toMistake) {
+            Class<?> invokedClass,
+            String methodName,
+            Supplier<T> modelCall,
+            Function<Throwable, Mistake> toModelError) {
         synchronized (this) {
-            return invoker.invoke(type, method, code, toMistake);
+            return invoker.invoke(invokedClass, methodName, modelCall, toModelError);
         }
     }
 
@@ -400,49 +421,49 @@ public final class Tables implements SlotValues {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
-            Class<?> type,
-            String method,
-            Supplier<T> code,
-            Function<Throwable, Mistake> toMistake) {
-        return invoke(type, method, code, toMistake);
+            Class<?> invokedClass,
+            String methodName,
+            Supplier<T> modelCall,
+            Function<Throwable, Mistake> toModelError) {
+        return invoke(invokedClass, methodName, modelCall, toModelError);
     }
 
     /// Converts an exception into a model error, if model code appears in its stack trace.
-    public Optional<Mistake> stray(Throwable thrown) {
-        return invoker.stray(thrown);
+    public Optional<Mistake> stray(Throwable exception) {
+        return invoker.stray(exception);
     }
 
     /// Returns an error if the current call into model code has exceeded the given time.
-    public Optional<Mistake> hanging(long nanos) {
-        return invoker.hanging(nanos);
+    public Optional<Mistake> hanging(long timeoutNanos) {
+        return invoker.hanging(timeoutNanos);
     }
 
     /// Returns the text of the `skip` reason with the given id.
-    public String reason(int id) {
+    public String reason(int reasonId) {
         synchronized (this) {
-            return stepCache.reason(id);
+            return actionResultCache.skipReason(reasonId);
         }
     }
 
     /// Returns an upper bound on the number of rows of a state, to size the array for
     /// [#rowsOf].
     public int rowsAtMost() {
-        return rows.maxRows();
+        return rowTables.maxRowsPerState();
     }
 
-    /// Fills `into` with the rows of a state, in a deterministic order.
+    /// Fills `rowBuffer` with the rows of a state, in a deterministic order.
     ///
     /// @return the number of rows
     /// @throws MistakeException if an action fails
-    public int rowsOf(int[] state, Row[] into) {
-        return rows.of(state, into);
+    public int rowsOf(int[] state, Row[] rowBuffer) {
+        return rowTables.lookUpRows(state, rowBuffer);
     }
 
     /// Returns the sources of the rows of [#rowsOf] for the current channels, in the same
     /// order.
     public List<RowSource> rowSources() {
         synchronized (this) {
-            return rows.sources();
+            return rowTables.rowSources();
         }
     }
 
@@ -451,44 +472,44 @@ public final class Tables implements SlotValues {
     ///
     /// @param state a state without enabled actions
     public boolean waitsForClocks(int[] state) {
-        return stepsPastLastTick.enablesStep(state);
+        return clockBoundCheck.isBlockedByClockBound(state);
     }
 
     /// Returns the fingerprint delta of applying a transition to a state.
-    public long change(int[] state, Row row, int transition) {
-        return transitions.change(state, row, transition);
+    public long change(int[] state, Row transitionRow, int transitionIndex) {
+        return transitionApplier.fingerprintDelta(state, transitionRow, transitionIndex);
     }
 
     /// Returns the part of the fingerprint delta that depends on slots outside the row's
     /// inputs.
-    public long changeBeyond(int[] state, Row row, int transition) {
-        return transitions.changeBeyond(state, row, transition);
+    public long changeBeyond(int[] state, Row transitionRow, int transitionIndex) {
+        return transitionApplier.deltaOutsideInputs(state, transitionRow, transitionIndex);
     }
 
     /// Fills in the state after a transition.
-    public void apply(int[] state, Row row, int transition, Arrival after) {
-        transitions.apply(state, row, transition, after);
+    public void apply(int[] state, Row transitionRow, int transitionIndex, Arrival successor) {
+        transitionApplier.apply(state, transitionRow, transitionIndex, successor);
     }
 
     /// Fills in the state after a move.
-    public void apply(int[] state, Moves moves, int move, Arrival after) {
-        transitions.apply(state, moves, move, after);
+    public void apply(int[] state, Moves transitions, int transitionIndex, Arrival successor) {
+        transitionApplier.apply(state, transitions, transitionIndex, successor);
     }
 
     /// Returns a channel's content after a bundle of messages is sent.
-    public int sending(Channel channel, int content, int bundle) {
-        return transitions.sending(channel, content, bundle);
+    public int sending(Channel channel, int channelContentId, int messageBatchId) {
+        return transitionApplier.contentIdAfterSend(channel, channelContentId, messageBatchId);
     }
 
     /// Returns a channel's content after a deliverable message is received.
-    public int taking(Channel channel, int content, int message) {
-        return transitions.taking(channel, content, message);
+    public int taking(Channel channel, int channelContentId, int messageId) {
+        return transitionApplier.contentIdAfterReceive(channel, channelContentId, messageId);
     }
 
     /// Returns the fingerprint of a state: the sum modulo 2^64 of one hash (*word*) for each
     /// slot and id.
     public long fingerprint(int[] state) {
-        return transitions.fingerprint(state);
+        return transitionApplier.fingerprint(state);
     }
 
     /// Returns the initial states in a deterministic order, including duplicates.
@@ -501,11 +522,11 @@ public final class Tables implements SlotValues {
     /// @throws LimitReachedException if `shouldContinue` returns false
     public List<int[]> initial(BooleanSupplier shouldContinue) {
         synchronized (this) {
-            var values = new Values(this);
+            var stateCodec = new StateVectorCodec(this);
             var initialStates =
-                    starts.isEmpty()
-                            ? new InitialStates(this, shouldContinue).all()
-                            : starts.stream().map(values::idsOf).toList();
+                    startStates.isEmpty()
+                            ? new InitialStates(this, shouldContinue).enumerateAll()
+                            : startStates.stream().map(stateCodec::encode).toList();
             long initialStatesHash = initialStates.size();
             for (var state : initialStates) {
                 initialStatesHash = StableHash.sequence(initialStatesHash, fingerprint(state));

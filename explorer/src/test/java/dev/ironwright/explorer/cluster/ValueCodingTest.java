@@ -25,7 +25,7 @@ import java.util.Set;
 class ValueCodingTest {
 
     private final ValueCoding coding =
-            new ValueCoding(getClass().getClassLoader(), StateEquivalence.STRICT);
+            new ValueCoding(getClass().getClassLoader(), StateEquivalence.STRICT_EQUIVALENCE);
 
     enum Colour {
         RED {
@@ -65,7 +65,8 @@ class ValueCodingTest {
                 Records.construct(
                         written, ClaimCoverage.class, new Object[] {"Safe", 7L, Map.of()});
         assertEquals(
-                new ClaimCoverage("Safe", 7), coding.read(coding.write(old), ClaimCoverage.class));
+                new ClaimCoverage("Safe", 7),
+                coding.deserialize(coding.serialize(old), ClaimCoverage.class));
     }
 
     @Test
@@ -78,12 +79,13 @@ class ValueCodingTest {
                         List.of(Optional.of(Colour.RED), Optional.empty()),
                         Map.of(ballot, Set.of(1L, 2L, 3L)),
                         ImmutableSortedMap.of(host, "one"));
-        assertEquals(value, coding.read(coding.write(value), NestedValue.class));
+        assertEquals(value, coding.deserialize(coding.serialize(value), NestedValue.class));
     }
 
     @Test
     void errorForUnserializableValueNamesItsClass() {
-        var thrown = assertThrows(MistakeException.class, () -> coding.write(List.of(new Plain())));
+        var thrown =
+                assertThrows(MistakeException.class, () -> coding.serialize(List.of(new Plain())));
         assertTrue(thrown.mistake().what().contains("Plain"), thrown::getMessage);
     }
 }

@@ -55,7 +55,7 @@ class HangingAnalysisTest {
     void hangingActionAbortsDependencyAnalysisWithoutFailingTheSearch() {
         var tables = new Tables(Model.of(Hanging.class).within(new Bounds()));
         assertEquals(1, tables.initial().size());
-        var effort = new Reduction.Effort(100, Duration.ofMillis(50));
+        var effort = new PartialOrderReducer.AnalysisLimits(100, Duration.ofMillis(50));
         Function<LocalGraph, ClaimVisibility> visibility =
                 _ -> {
                     throw new AssertionError("the graph cannot be complete");
@@ -63,8 +63,8 @@ class HangingAnalysisTest {
 
         var thrown =
                 assertThrows(
-                        Reduction.LearningException.class,
-                        () -> new Reduction(tables, effort, visibility));
+                        PartialOrderReducer.DependencyAnalysisException.class,
+                        () -> new PartialOrderReducer(tables, effort, visibility));
 
         assertEquals("the dependency analysis timed out", thrown.getMessage());
         assertEquals(Optional.empty(), tables.hanging(0));

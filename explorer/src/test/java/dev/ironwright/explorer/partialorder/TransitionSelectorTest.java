@@ -62,8 +62,10 @@ class TransitionSelectorTest {
         var all =
                 StateVectors.reachable(
                         tables, Integer.MAX_VALUE, state -> StateVectors.successors(tables, state));
-        var reduction = new Reduction(tables, Reduction.Effort.DEFAULT, _ -> new NoClaims());
-        reduction.learn();
+        var reduction =
+                new PartialOrderReducer(
+                        tables, PartialOrderReducer.AnalysisLimits.DEFAULT, _ -> new NoClaims());
+        reduction.extendLocalGraphs();
         var selector = reduction.createSelector();
 
         var selected =
@@ -71,8 +73,9 @@ class TransitionSelectorTest {
                         tables,
                         Integer.MAX_VALUE,
                         state ->
-                                selector.choose(state)
-                                        ? StateVectors.successors(tables, state, selector::takes)
+                                selector.selectStubbornSet(state)
+                                        ? StateVectors.successors(
+                                                tables, state, selector::isSelected)
                                         : StateVectors.successors(tables, state));
 
         var expected = terminalStates(tables, all);

@@ -52,13 +52,13 @@ class EngineContractsTest {
         var state = tables.initial().getFirst();
         var rows = new Row[tables.rowsAtMost()];
         assertEquals(1, tables.rowsOf(state, rows));
-        var enabled = new EnabledMoves();
-        enabled.add(rows[0].alone());
+        var enabled = new EnabledTransitions();
+        enabled.addGroup(rows[0].alone());
         var successor = new Arrival(tables.width());
         tables.apply(state, rows[0], 0, successor);
 
-        assertTrue(RowInputs.match(tables, state, enabled));
-        assertFalse(RowInputs.match(tables, successor.state(), enabled));
+        assertTrue(CachedInputVerifier.inputsMatchState(tables, state, enabled));
+        assertFalse(CachedInputVerifier.inputsMatchState(tables, successor.state(), enabled));
     }
 
     record Note() implements Message {}
@@ -111,7 +111,7 @@ class EngineContractsTest {
         assertTrue(monitor.allowsStuttering(0, new int[0]));
         assertTrue(monitor.visibilityAnalysis().isEmpty());
         monitor.checkSymmetry();
-        assertTrue(monitor.specificationRun(0, List.of()).isEmpty());
+        assertTrue(monitor.specificationTrace(0, List.of()).isEmpty());
 
         assertEquals(List.of("rightAtRest", "sight", "checkLikeness", "beside"), monitor.calls());
     }

@@ -53,6 +53,6 @@ class StepTimerTest {
 
     private boolean expiresAfter(long nanos, String code) {
         clock.addAndGet(nanos);
-        return timer.hasExceeded(code, Thread.currentThread(), 2 * SECOND);
+        return timer.hasExceededTimeout(code, Thread.currentThread(), 2 * SECOND);
     }
 }

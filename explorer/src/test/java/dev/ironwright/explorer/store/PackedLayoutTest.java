@@ -28,18 +28,18 @@ class PackedLayoutTest {
             int hosts = random.nextInt(65);
             long sleepSet = hosts == 0 ? 0 : random.nextLong() >>> 64 - hosts;
             var layout = new PackedLayout(bits, hosts);
-            var packed = new long[layout.words() + 2];
+            var packed = new long[layout.wordCount() + 2];
             Arrays.fill(packed, -1);
             var state = new int[WIDTH];
             Arrays.setAll(state, slot -> slot < bits.length ? randomBits(random, bits[slot]) : 0);
             assertTrue(layout.pack(state, bits.length, sleepSet, packed, 1));
             assertEquals(-1, packed[0]);
-            assertEquals(-1, packed[layout.words() + 1]);
+            assertEquals(-1, packed[layout.wordCount() + 1]);
             var unpacked = new int[WIDTH];
             Arrays.fill(unpacked, 77);
             layout.unpack(packed, 1, unpacked, WIDTH);
             assertArrayEquals(state, unpacked);
-            assertEquals(sleepSet, layout.asleep(packed, 1));
+            assertEquals(sleepSet, layout.unpackSleepSet(packed, 1));
         }
     }
 
@@ -64,11 +64,11 @@ class PackedLayoutTest {
     }
 
     private static boolean fits(PackedLayout layout, int[] state, int slotsInUse) {
-        return layout.pack(state, slotsInUse, 0, new long[layout.words()], 0);
+        return layout.pack(state, slotsInUse, 0, new long[layout.wordCount()], 0);
     }
 
     private static int[] roundTrip(PackedLayout layout, int[] state, int slotsInUse) {
-        var packed = new long[layout.words()];
+        var packed = new long[layout.wordCount()];
         assertTrue(layout.pack(state, slotsInUse, 0, packed, 0));
         var unpacked = new int[state.length];
         layout.unpack(packed, 0, unpacked, state.length);
@@ -101,7 +101,9 @@ class PackedLayoutTest {
 
     @Test
     void unionOfLayoutsUsesLargerWidthForEachField() {
-        var both = new PackedLayout(new int[] {5, 0, 2}).or(new PackedLayout(new int[] {1, 9}));
+        var both =
+                new PackedLayout(new int[] {5, 0, 2})
+                        .mergedWith(new PackedLayout(new int[] {1, 9}));
         assertTrue(fits(both, new int[] {31, 511, 3}, 3));
         assertFalse(fits(both, new int[] {32, 511, 3}, 3));
         assertFalse(fits(both, new int[] {31, 512, 3}, 3));
@@ -113,18 +115,18 @@ class PackedLayoutTest {
         var none = new PackedLayout(new int[] {31, 31});
         assertFalse(none.pack(new int[2], 2, 4, new long[2], 0));
         var three = none.widenedFor(new int[2], 2, 4);
-        assertEquals(2, three.words());
+        assertEquals(2, three.wordCount());
         assertTrue(three.pack(new int[2], 2, 7, new long[2], 0));
         assertFalse(three.pack(new int[2], 2, 8, new long[2], 0));
-        assertTrue(none.or(three).pack(new int[2], 2, 7, new long[2], 0));
-        assertEquals(1, new PackedLayout(new int[] {31}, 33).words());
+        assertTrue(none.mergedWith(three).pack(new int[2], 2, 7, new long[2], 0));
+        assertEquals(1, new PackedLayout(new int[] {31}, 33).wordCount());
     }
 
     @Test
     void noFieldCrossesWordBoundary() {
-        assertEquals(1, new PackedLayout(new int[0]).words());
-        assertEquals(1, new PackedLayout(new int[] {31, 31, 2}).words());
-        assertEquals(2, new PackedLayout(new int[] {31, 31, 3}).words());
-        assertEquals(3, new PackedLayout(new int[] {31, 31, 3, 31, 31}).words());
+        assertEquals(1, new PackedLayout(new int[0]).wordCount());
+        assertEquals(1, new PackedLayout(new int[] {31, 31, 2}).wordCount());
+        assertEquals(2, new PackedLayout(new int[] {31, 31, 3}).wordCount());
+        assertEquals(3, new PackedLayout(new int[] {31, 31, 3, 31, 31}).wordCount());
     }
 }

@@ -20,9 +20,9 @@ class SpillFolderTest {
     @Test
     void diskFolderIsPreferredToRamBackedFolder(@TempDir Path folder) {
         assumeTrue(Files.isDirectory(MEMORY), "only Linux has it");
-        assumeFalse(SpillFolder.isMemory(folder), "there is no other folder");
+        assumeFalse(SpillFolder.isRamBacked(folder), "there is no other folder");
         var missing = folder.resolve("missing");
-        assertTrue(SpillFolder.isMemory(MEMORY));
+        assertTrue(SpillFolder.isRamBacked(MEMORY));
         assertEquals(
                 Optional.of(folder), SpillFolder.firstOnDisk(List.of(missing, MEMORY, folder)));
         assertEquals(Optional.empty(), SpillFolder.firstOnDisk(List.of(missing, MEMORY)));

@@ -30,7 +30,7 @@ class StateTreeTest {
             for (int i = 0; i < 6; i++) {
                 state[random.nextInt(used)] = random.nextInt(4);
             }
-            long word = tree.word(state);
+            long word = tree.stateKey(state);
             var text = Arrays.toString(state);
             var other = words.putIfAbsent(word, text);
             assertEquals(text, other == null ? text : other);
@@ -44,29 +44,29 @@ class StateTreeTest {
     void incrementalKeyEqualsKeyComputedFromScratch(int width) {
         var random = new SplittableRandom(Seeds.of(width));
         var tree = new StateTree(width);
-        var view = tree.view();
+        var view = tree.newCursor();
         for (int round = 0; round < 2000; round++) {
             var state = new int[width];
             Arrays.setAll(state, _ -> random.nextInt(3));
-            view.begin(state, width);
+            view.loadState(state, width);
             for (int step = 0; step < 5; step++) {
                 var next = state.clone();
                 for (int i = 0; i < 3; i++) {
                     int slot = random.nextInt(width);
                     next[slot] = random.nextInt(5);
-                    view.set(slot, next[slot]);
+                    view.setSlot(slot, next[slot]);
                 }
-                assertEquals(tree.word(next), view.word());
-                view.restore();
+                assertEquals(tree.stateKey(next), view.stateKey());
+                view.undoChanges();
             }
-            assertEquals(tree.word(state), view.word());
+            assertEquals(tree.stateKey(state), view.stateKey());
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void concurrentThreadsGetSameNumberForSamePair(int seed) throws InterruptedException {
-        var pairs = new PairNumbers(new AtomicInteger(-1));
+        var pairs = new PairInterner(new AtomicInteger(-1));
         var found = new int[4][100_000];
         var threads = new Thread[4];
         for (int i = 0; i < threads.length; i++) {
@@ -78,7 +78,7 @@ class StateTreeTest {
                                 Arrays.setAll(
                                         numbers,
                                         _ ->
-                                                pairs.number(
+                                                pairs.intern(
                                                         random.nextInt(300),
                                                         1 + random.nextInt(300)));
                             });

@@ -26,18 +26,18 @@ public final class TruncatedFingerprints {
 
     /// Shifts fingerprints to the left. A shift distributes over addition modulo 2^64, so
     /// incremental updates stay correct.
-    private static final class Shifted extends Transitions {
+    private static final class Shifted extends TransitionApplier {
 
         private final int droppedBits;
 
-        Shifted(Tables tables, Ghosts ghosts, int droppedBits) {
+        Shifted(Tables tables, GhostVariableTable ghosts, int droppedBits) {
             super(tables, ghosts);
             this.droppedBits = droppedBits;
         }
 
         @Override
-        long change(int[] state, Row row, int transition) {
-            return super.change(state, row, transition) << droppedBits;
+        long fingerprintDelta(int[] state, Row row, int transition) {
+            return super.fingerprintDelta(state, row, transition) << droppedBits;
         }
 
         @Override

@@ -11,21 +11,21 @@ final class CheckProtocolExtension implements BeforeAllCallback, BeforeTestExecu
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        check(context);
+        runAnnotatedCheck(context);
     }
 
     @Override
     public void beforeTestExecution(ExtensionContext context) {
-        check(context);
+        runAnnotatedCheck(context);
     }
 
-    private static void check(ExtensionContext context) {
+    private static void runAnnotatedCheck(ExtensionContext context) {
         AnnotationSupport.findAnnotation(context.getElement(), CheckProtocol.class)
-                .map(CheckProtocolExtension::check)
+                .map(CheckProtocolExtension::toProtocolCheck)
                 .ifPresent(ProtocolCheck::run);
     }
 
-    private static ProtocolCheck check(CheckProtocol annotation) {
+    private static ProtocolCheck toProtocolCheck(CheckProtocol annotation) {
         var check = ProtocolCheck.of(annotation.value()).property(annotation.property());
         for (var setting : annotation.set()) {
             check.set(setting);

@@ -1,14 +1,14 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.report.Expectation;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.report.ExpectedVerdict;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.DocumentText;
-import dev.ironwright.invariants.report.text.MistakeText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
@@ -27,34 +27,39 @@ import java.util.concurrent.ConcurrentHashMap;
 /// of the trace file. The verdict comes first because test reports often show only one line.
 ///
 /// @param modelName the model's command-line name, including its variant
-record FailureMessage(String modelName, Loaded loaded, Report report) {
+record FailureMessage(String modelName, Loaded loadedModel, Report report) {
 
-    private static final Path FOLDER = Path.of("target", "ironwright");
+    private static final Path TRACE_FOLDER = Path.of("target", "ironwright");
 
     /// The number of traces written under each name. Two tests may violate the same claim
     /// with different bounds.
-    private static final Map<String, Integer> TRACES_WRITTEN = new ConcurrentHashMap<>();
+    private static final Map<String, Integer> TRACE_COUNTS_BY_NAME = new ConcurrentHashMap<>();
 
-    String text(Expectation expected) {
+    String text(ExpectedVerdict expectation) {
         var lines = new ArrayList<String>();
-        lines.add(new VerdictSentence(report).all().toString());
-        if (!expected.label().equals("holds")) {
+        lines.add(new VerdictSentence(report).fullSentence().toString());
+        if (!expectation.verdictLabel().equals("holds")) {
             lines.add(
                     "Expected the verdict %s, but found %s."
-                            .formatted(expected, Expectation.found(report.verdict())));
+                            .formatted(
+                                    expectation, ExpectedVerdict.formatVerdict(report.verdict())));
         }
         lines.add("");
-        var bounds = ModelWords.settings(ModelWords.bounds(report.instance()));
-        lines.add(modelName + (bounds.isEmpty() ? "" : "  " + bounds));
+        var boundsText =
+                ModelDescriptions.formatBounds(ModelDescriptions.boundValues(report.instance()));
+        lines.add(modelName + (boundsText.isEmpty() ? "" : "  " + boundsText));
         lines.add("");
-        lines.addAll(DocumentText.PLAIN.lines(Counterexamples.of(report, loaded.sources())));
+        lines.addAll(
+                DocumentTextRenderer.UNCOLOURED.renderLines(
+                        CounterexampleWriter.toDocument(report, loadedModel.sources())));
         lines.addAll(saveTrace());
         return String.join("\n", lines).stripTrailing();
     }
 
     /// Writes the counterexample to a file, and returns the lines that give its location.
     private List<String> saveTrace() {
-        return ItfTrace.counterexample(modelName, loaded, report.instance(), report.verdict())
+        return ItfWriter.counterexampleJson(
+                        modelName, loadedModel, report.instance(), report.verdict())
                 .map(trace -> {
                     var file = nextTraceFile();
                     try {
@@ -69,25 +74,29 @@ record FailureMessage(String modelName, Loaded loaded, Report report) {
     }
 
     private Path nextTraceFile() {
-        var name = (loaded.name() + "-" + Expectation.found(report.verdict())).replace(':', '-');
-        int number = TRACES_WRITTEN.merge(name, 1, Integer::sum);
-        return FOLDER.resolve(name + (number == 1 ? "" : "-" + number) + ".itf.json");
+        var name =
+                (loadedModel.name() + "-" + ExpectedVerdict.formatVerdict(report.verdict()))
+                        .replace(':', '-');
+        int traceNumber = TRACE_COUNTS_BY_NAME.merge(name, 1, Integer::sum);
+        return TRACE_FOLDER.resolve(
+                name + (traceNumber == 1 ? "" : "-" + traceNumber) + ".itf.json");
     }
 
     /// Returns the message for an error that prevents a protocol from being checked.
-    static String of(ProtocolClass protocol, RuntimeException thrown) {
+    static String forModelError(ProtocolClass protocol, RuntimeException exception) {
         var lines = new ArrayList<String>();
-        switch (thrown) {
-            case LoadException load -> {
-                lines.add(String.valueOf(load.getMessage()));
-                load.diagnostics().stream().map(Diagnostic::render).forEach(lines::add);
+        switch (exception) {
+            case LoadException loadException -> {
+                lines.add(String.valueOf(loadException.getMessage()));
+                loadException.diagnostics().stream().map(Diagnostic::render).forEach(lines::add);
             }
             case MistakeException modelError -> {
                 lines.add("The protocol cannot be checked: " + modelError.mistake().what());
-                var text = new MistakeText(protocol.sources(), AnsiStyle.NONE);
-                Loader.mistakes(modelError).forEach(each -> lines.addAll(text.lines(each)));
+                var errorText = new ModelErrorText(protocol.sources(), AnsiStyle.NONE);
+                Loader.mistakes(modelError)
+                        .forEach(error -> lines.addAll(errorText.formatLines(error)));
             }
-            default -> lines.add(String.valueOf(thrown.getMessage()));
+            default -> lines.add(String.valueOf(exception.getMessage()));
         }
         return String.join("\n", lines);
     }

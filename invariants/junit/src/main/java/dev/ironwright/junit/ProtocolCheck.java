@@ -6,11 +6,11 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.options.SearchOptions;
-import dev.ironwright.invariants.report.Expectation;
-import dev.ironwright.invariants.report.ModelBounds;
-import dev.ironwright.invariants.report.Warnings;
+import dev.ironwright.invariants.report.CheckWarnings;
+import dev.ironwright.invariants.report.ExpectedVerdict;
+import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Network;
@@ -18,7 +18,7 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ProtocolClass;
-import dev.ironwright.protocols.loader.internal.source.InputFile;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
@@ -49,27 +49,27 @@ public final class ProtocolCheck {
 
     /// The loaded models, shared between tests because compiling dominates the time of a
     /// small check.
-    private static final Map<CacheKey, Loaded> LOADED = new ConcurrentHashMap<>();
+    private static final Map<CacheKey, Loaded> LOADED_MODELS = new ConcurrentHashMap<>();
 
     private record CacheKey(ProtocolClass protocol, Optional<String> variant) {
 
-        Loaded load() {
+        Loaded loadModel() {
             return protocol.load(variant);
         }
     }
 
     private final ProtocolClass protocol;
-    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Map<String, String> boundSettings = new LinkedHashMap<>();
     private Optional<Protocol<?>> protocolObject = Optional.empty();
     private Optional<String> variant = Optional.empty();
     private Optional<Network> network = Optional.empty();
-    private Optional<Expectation> expected = Optional.empty();
-    private List<String> properties = List.of();
-    private Plan plan = Plan.DEFAULT;
-    private Optional<Order> order = Optional.empty();
+    private Optional<ExpectedVerdict> expectedVerdict = Optional.empty();
+    private List<String> propertyNames = List.of();
+    private Plan searchPlan = Plan.DEFAULT;
+    private Optional<Order> searchOrder = Optional.empty();
 
-    private ProtocolCheck(Class<?> type) {
-        this.protocol = new ProtocolClass(type);
+    private ProtocolCheck(Class<?> protocolClass) {
+        this.protocol = new ProtocolClass(protocolClass);
     }
 
     /// Asserts that every claim of a protocol holds within its default bounds.
@@ -85,12 +85,12 @@ public final class ProtocolCheck {
     /// Asserts that the steps of a `.scenario` file can be replayed and that its assertions
     /// hold.
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
-        var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
-        var model = ProtocolClass.configured(of(protocol).load(), protocol);
+        var scenario = Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
+        var model = ProtocolClass.configured(of(protocol).loadModel(), protocol);
         var replayResult =
-                new ScenarioReplayer(scenario.instance(model, Map.of())).follow(scenario);
+                new ScenarioReplayer(scenario.instantiate(model, Map.of())).replay(scenario);
         if (!replayResult.passed()) {
-            throw new AssertionFailedError(String.join("\n", replayResult.problems()));
+            throw new AssertionFailedError(String.join("\n", replayResult.failureMessages()));
         }
     }
 
@@ -105,12 +105,12 @@ public final class ProtocolCheck {
     public static <B extends Record> ProtocolCheck of(Protocol<B> protocol, B bounds) {
         var check = of(protocol);
         BoundsType.valuesOf(bounds)
-                .forEach((name, value) -> check.settings.put(name, BoundsType.setting(value)));
+                .forEach((name, value) -> check.boundSettings.put(name, BoundsType.setting(value)));
         return check;
     }
 
-    static ProtocolCheck of(Class<? extends Protocol<?>> type) {
-        return new ProtocolCheck(type);
+    static ProtocolCheck of(Class<? extends Protocol<?>> protocolClass) {
+        return new ProtocolCheck(protocolClass);
     }
 
     /// Sets one bound as on the command line, such as `hosts=3`.
@@ -120,45 +120,45 @@ public final class ProtocolCheck {
             throw new IllegalArgumentException(
                     "a bound must be written as name=value, such as hosts=3, but was: " + setting);
         }
-        settings.put(nameAndValue[0], nameAndValue[1]);
+        boundSettings.put(nameAndValue[0], nameAndValue[1]);
         return this;
     }
 
     /// Selects a seeded bug or configuration. For `Ticket.java`, the name `forgets` refers to
     /// `Ticket.forgets.variant` in the same folder. That file's `expect:` line becomes the
     /// default expected verdict.
-    public ProtocolCheck variant(String name) {
-        variant = Optional.of(name);
+    public ProtocolCheck variant(String selectedVariant) {
+        variant = Optional.of(selectedVariant);
         return this;
     }
 
     /// Checks only the claims with these names; all when there are none.
-    public ProtocolCheck property(String... names) {
-        properties = List.of(names);
+    public ProtocolCheck property(String... claimNames) {
+        propertyNames = List.of(claimNames);
         return this;
     }
 
     /// Overrides the network model of the protocol's setup.
-    public ProtocolCheck network(Network override) {
-        network = Optional.of(override);
+    public ProtocolCheck network(Network networkModel) {
+        network = Optional.of(networkModel);
         return this;
     }
 
     /// Sets the number of search threads. The default is one per processor.
-    public ProtocolCheck workers(int count) {
-        plan = plan.withWorkers(count);
+    public ProtocolCheck workers(int workerCount) {
+        searchPlan = searchPlan.withWorkers(workerCount);
         return this;
     }
 
     /// Selects the search algorithm, in place of that of the plan or the variant.
-    public ProtocolCheck search(Order override) {
-        order = Optional.of(override);
+    public ProtocolCheck search(Order algorithm) {
+        searchOrder = Optional.of(algorithm);
         return this;
     }
 
     /// Sets the search options, such as limits and reductions.
-    public ProtocolCheck plan(Plan override) {
-        plan = override;
+    public ProtocolCheck plan(Plan newPlan) {
+        searchPlan = newPlan;
         return this;
     }
 
@@ -166,7 +166,7 @@ public final class ProtocolCheck {
     /// `violated`, `violated:OneTicket`, `deadlock`, `liveness`, `unreached`, `holds-within` or
     /// `error`.
     public ProtocolCheck expect(String verdict) {
-        expected = Optional.of(Expectation.of(verdict));
+        expectedVerdict = Optional.of(ExpectedVerdict.of(verdict));
         return this;
     }
 
@@ -174,73 +174,83 @@ public final class ProtocolCheck {
     ///
     /// @throws AssertionFailedError with the counterexample when another verdict was expected
     public void run() {
-        Loaded loaded;
+        Loaded loadedModel;
         Instance instance;
         try {
-            loaded = load();
-            instance = instance(loaded);
+            loadedModel = loadModel();
+            instance = createInstance(loadedModel);
         } catch (LoadException | MistakeException e) {
-            if (isModelError(e) && expected.filter(it -> it.label().equals("error")).isPresent()) {
+            if (isModelError(e)
+                    && expectedVerdict
+                            .filter(it -> it.verdictLabel().equals("error"))
+                            .isPresent()) {
                 return;
             }
-            throw new AssertionFailedError(FailureMessage.of(protocol, e), e);
+            throw new AssertionFailedError(FailureMessage.forModelError(protocol, e), e);
         }
         var expectation =
-                expected.or(() -> loaded.variant().flatMap(Expectation::of))
-                        .orElseGet(() -> Expectation.of("holds"));
-        expectation.checkAgainst(instance.model());
-        loaded.warnings().forEach(warning -> System.err.println(warning.render()));
+                expectedVerdict
+                        .or(() -> loadedModel.variant().flatMap(ExpectedVerdict::of))
+                        .orElseGet(() -> ExpectedVerdict.of("holds"));
+        expectation.requireDeclaredProperty(instance.model());
+        loadedModel.warnings().forEach(warning -> System.err.println(warning.render()));
         var selectedPlan =
-                order.map(plan::withOrder)
+                searchOrder
+                        .map(searchPlan::withOrder)
                         .orElseGet(() ->
-                                SearchOptions.of(Map.of()).forVariant(plan, loaded.variant()));
-        var report = check(instance, selectedPlan);
+                                SearchOptions.of(Map.of())
+                                        .applyVariantSearch(searchPlan, loadedModel.variant()));
+        var report = runModelCheck(instance, selectedPlan);
         if (!expectation.isMetBy(report.verdict())
-                && report.verdict() instanceof Verdict.Failed failed) {
-            var modelWithWraparound = protocol.afterOverflow(loaded, failed.mistake());
+                && report.verdict() instanceof Verdict.Failed failedVerdict) {
+            var modelWithWraparound = protocol.afterOverflow(loadedModel, failedVerdict.mistake());
             if (modelWithWraparound.isPresent()) {
-                report = check(instance(modelWithWraparound.get()), selectedPlan);
+                report = runModelCheck(createInstance(modelWithWraparound.get()), selectedPlan);
                 if (!(report.verdict() instanceof Verdict.Failed)) {
                     System.err.println(modelWithWraparound.get().warnings().getLast().render());
                 }
             }
         }
-        Warnings.of(report).forEach(it -> System.err.println("Warning: " + it.text() + "."));
+        CheckWarnings.of(report).forEach(it -> System.err.println("Warning: " + it.text() + "."));
         if (!expectation.isMetBy(report.verdict())) {
-            var message = new FailureMessage(modelName(), loaded, report).text(expectation);
+            var message = new FailureMessage(modelName(), loadedModel, report).text(expectation);
             throw new AssertionFailedError(
-                    message, expectation.toString(), Expectation.found(report.verdict()));
+                    message,
+                    expectation.toString(),
+                    ExpectedVerdict.formatVerdict(report.verdict()));
         }
-        var bounds = new ModelBounds(instance).sentences();
-        if (!bounds.isEmpty()) {
-            System.err.println(modelName() + ": " + report.verdict().label() + "." + bounds);
+        var boundsText = new SearchBounds(instance).describeAllBounds();
+        if (!boundsText.isEmpty()) {
+            System.err.println(modelName() + ": " + report.verdict().label() + "." + boundsText);
         }
     }
 
     /// Returns true if the exception is caused by an error in the model's source code, and
     /// false if the test asked for a model or variant that cannot be loaded.
-    private static boolean isModelError(RuntimeException thrown) {
-        return !(thrown instanceof LoadException load) || !load.diagnostics().isEmpty();
+    private static boolean isModelError(RuntimeException exception) {
+        return !(exception instanceof LoadException loadException)
+                || !loadException.diagnostics().isEmpty();
     }
 
-    private Loaded load() {
-        return LOADED.computeIfAbsent(new CacheKey(protocol, variant), CacheKey::load);
+    private Loaded loadModel() {
+        return LOADED_MODELS.computeIfAbsent(new CacheKey(protocol, variant), CacheKey::loadModel);
     }
 
-    private Instance instance(Loaded loaded) {
+    private Instance createInstance(Loaded loadedModel) {
         var allSettings = new LinkedHashMap<String, String>();
-        loaded.variant().ifPresent(it -> allSettings.putAll(it.settings()));
-        allSettings.putAll(settings);
+        loadedModel.variant().ifPresent(it -> allSettings.putAll(it.settings()));
+        allSettings.putAll(boundSettings);
         var fullModel =
                 protocolObject
-                        .map(it -> ProtocolClass.configured(loaded, it))
-                        .orElseGet(loaded::model);
-        var model = properties.isEmpty() ? fullModel : fullModel.claiming(properties);
+                        .map(it -> ProtocolClass.configured(loadedModel, it))
+                        .orElseGet(loadedModel::model);
+        var model = propertyNames.isEmpty() ? fullModel : fullModel.claiming(propertyNames);
         return model.within(allSettings, network);
     }
 
-    private static Report check(Instance instance, Plan plan) {
-        return Liveness.check(instance, plan, new Control(), Progress.Listener.SILENT).report();
+    private static Report runModelCheck(Instance instance, Plan plan) {
+        return LivenessChecker.check(instance, plan, new Control(), Progress.Listener.SILENT)
+                .report();
     }
 
     private String modelName() {

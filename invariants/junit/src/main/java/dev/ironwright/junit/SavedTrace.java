@@ -31,23 +31,23 @@ record SavedTrace(String modelName, JsonObject trace) {
     /// Writes the trace, and returns the lines for the failure message. The command has absolute
     /// paths, because a build may run in another folder than its tests.
     List<String> write(Path file) throws IOException {
-        var model = ModelPlace.in(Path.of(""), modelName);
-        var libraries = model.flatMap(this::librariesForReplay);
+        var modelArgument = ModelPlace.in(Path.of(""), modelName);
+        var libraries = modelArgument.flatMap(this::librariesForReplay);
         var traceToSave = trace.deepCopy();
         if (libraries.isPresent() && !libraries.get().isEmpty()) {
-            var entries = new JsonArray();
-            libraries.get().forEach(entry -> entries.add(entry.toString()));
-            traceToSave.getAsJsonObject("#meta").add("classPath", entries);
+            var classPathEntries = new JsonArray();
+            libraries.get().forEach(entry -> classPathEntries.add(entry.toString()));
+            traceToSave.getAsJsonObject("#meta").add("classPath", classPathEntries);
         }
         var absolutePath = file.toAbsolutePath();
         Files.createDirectories(absolutePath.getParent());
-        Files.writeString(absolutePath, ItfFile.sealed(traceToSave));
+        Files.writeString(absolutePath, ItfFile.formatWithChecksum(traceToSave));
         var command =
                 new CommandLineBuilder("trace")
-                        .parameter(withForwardSlashes(absolutePath.toString()))
-                        .parameter(
+                        .addArgument(withForwardSlashes(absolutePath.toString()))
+                        .addArgument(
                                 libraries.isPresent()
-                                        ? withForwardSlashes(model.orElseThrow())
+                                        ? withForwardSlashes(modelArgument.orElseThrow())
                                         : "--no-replay");
         return List.of(
                 "The trace is in %s; %s:"
@@ -56,24 +56,26 @@ record SavedTrace(String modelName, JsonObject trace) {
                                 libraries.isPresent()
                                         ? "to replay it"
                                         : "only the test can build this model, but to print it"),
-                "  " + command.startingWith("ironwright"));
+                "  " + command.formatWithProgramName("ironwright"));
     }
 
     /// Finds a class path on which the command line can replay the trace. Tries an empty class
     /// path first, then the test's own. Returns an empty `Optional` if neither works.
-    private Optional<List<Path>> librariesForReplay(String model) {
+    private Optional<List<Path>> librariesForReplay(String modelArgument) {
         return Stream.of(List.<Path>of(), testClassPath())
-                .filter(libraries -> replays(model, libraries))
+                .filter(libraries -> canReplay(modelArgument, libraries))
                 .findFirst();
     }
 
-    private boolean replays(String model, List<Path> libraries) {
-        var file = ItfFile.read(ItfFile.text(trace));
+    private boolean canReplay(String modelArgument, List<Path> libraries) {
+        var file = ItfFile.read(ItfFile.formatTrace(trace));
         try {
             var instance =
-                    Loader.load(model, libraries).model().within(file.settings(), file.foundOver());
-            return new ItfReplay(instance).follow(file.story())
-                    instanceof ItfReplay.Answer.Accepted;
+                    Loader.load(modelArgument, libraries)
+                            .model()
+                            .within(file.boundSettings(), file.recordedNetwork());
+            return new ItfReplay(instance).replay(file.trace())
+                    instanceof ItfReplay.ReplayResult.Accepted;
         } catch (LoadException | MistakeException | IllegalArgumentException _) {
             return false;
         }

@@ -123,8 +123,8 @@ class ProtocolCheckTest {
                         .formatted(SOURCE),
                 message.substring(0, message.indexOf("   3  ")));
         var trace = traceOf(message);
-        assertEquals(Optional.of(SOURCE), trace.model());
-        assertEquals(Map.of("hosts", "2"), trace.settings());
+        assertEquals(Optional.of(SOURCE), trace.modelName());
+        assertEquals(Map.of("hosts", "2"), trace.boundSettings());
     }
 
     @Test
@@ -132,7 +132,7 @@ class ProtocolCheckTest {
         ProtocolCheck.of(new Ticket()).variant("keeps-it").run();
         var message = messageOf(ProtocolCheck.of(new Ticket()).variant("keeps-it").expect("holds"));
         assertTrue(message.startsWith("Violated: OneTicket"), message);
-        assertEquals(Optional.of(SOURCE + ":keeps-it"), traceOf(message).model());
+        assertEquals(Optional.of(SOURCE + ":keeps-it"), traceOf(message).modelName());
     }
 
     @Test

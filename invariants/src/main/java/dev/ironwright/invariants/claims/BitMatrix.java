@@ -15,46 +15,50 @@ public final class BitMatrix {
     /// Indexed by the first id, with one bit for each second id.
     private long[][] rows = new long[16][];
 
-    private int words = rows.length;
+    private int allocatedWordCount = rows.length;
 
     /// @param maxWords the capacity in 64-bit words; pairs that do not fit are not stored
     public BitMatrix(int maxWords) {
         this.maxWords = maxWords;
     }
 
-    public boolean has(int row, int bit) {
-        int word = bit >>> 6;
+    public boolean isSet(int rowIndex, int columnIndex) {
+        int wordIndex = columnIndex >>> 6;
         var currentRows = rows;
-        var words = row < currentRows.length ? currentRows[row] : null;
-        return words != null && word < words.length && (words[word] >>> bit & 1) != 0;
+        var rowWords = rowIndex < currentRows.length ? currentRows[rowIndex] : null;
+        return rowWords != null
+                && wordIndex < rowWords.length
+                && (rowWords[wordIndex] >>> columnIndex & 1) != 0;
     }
 
     /// Returns the bits of a row, without trailing zeros. The array must not be modified.
-    public long[] row(int row) {
+    public long[] wordsOfRow(int rowIndex) {
         var currentRows = rows;
-        var words = row < currentRows.length ? currentRows[row] : null;
-        return words == null ? EMPTY_ROW : words;
+        var rowWords = rowIndex < currentRows.length ? currentRows[rowIndex] : null;
+        return rowWords == null ? EMPTY_ROW : rowWords;
     }
 
-    public void add(int row, int bit) {
-        int word = bit >>> 6;
+    public void set(int rowIndex, int columnIndex) {
+        int wordIndex = columnIndex >>> 6;
         var currentRows = rows;
-        var rowWords = row < currentRows.length ? currentRows[row] : null;
-        if (rowWords == null || word >= rowWords.length) {
+        var rowWords = rowIndex < currentRows.length ? currentRows[rowIndex] : null;
+        if (rowWords == null || wordIndex >= rowWords.length) {
             int oldLength = rowWords == null ? 0 : rowWords.length;
-            int length = Math.max(word + 1, oldLength + oldLength / 2);
-            int addedWords = length - oldLength + (row < currentRows.length ? 0 : row);
-            if (words + addedWords > maxWords) {
+            int newLength = Math.max(wordIndex + 1, oldLength + oldLength / 2);
+            int addedWordCount =
+                    newLength - oldLength + (rowIndex < currentRows.length ? 0 : rowIndex);
+            if (allocatedWordCount + addedWordCount > maxWords) {
                 return;
             }
-            words += addedWords;
-            rowWords = rowWords == null ? new long[length] : Arrays.copyOf(rowWords, length);
-            if (row >= currentRows.length) {
-                currentRows = Arrays.copyOf(currentRows, Math.max(2 * currentRows.length, row + 1));
+            allocatedWordCount += addedWordCount;
+            rowWords = rowWords == null ? new long[newLength] : Arrays.copyOf(rowWords, newLength);
+            if (rowIndex >= currentRows.length) {
+                currentRows =
+                        Arrays.copyOf(currentRows, Math.max(2 * currentRows.length, rowIndex + 1));
                 rows = currentRows;
             }
-            currentRows[row] = rowWords;
+            currentRows[rowIndex] = rowWords;
         }
-        rowWords[word] |= 1L << bit;
+        rowWords[wordIndex] |= 1L << columnIndex;
     }
 }

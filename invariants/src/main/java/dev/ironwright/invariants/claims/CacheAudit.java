@@ -16,42 +16,45 @@ public final class CacheAudit {
     /// guards.
     public static final boolean ENABLED = CacheAudit.class.desiredAssertionStatus();
 
-    public static final String MISMATCH = "a claim cache disagrees with uncached evaluation";
+    public static final String MISMATCH_MESSAGE =
+            "a claim cache disagrees with uncached evaluation";
 
     /// The smallest number of results between two samples.
-    private static final int MIN_GAP = 8;
+    private static final int MIN_SAMPLE_INTERVAL = 8;
 
     /// The gap grows by one for this many results.
-    private static final int RESULTS_PER_GAP_INCREMENT = 64;
+    private static final int INTERVAL_GROWTH_DIVISOR = 64;
 
     /// The number of results that are skipped for each tuple that a sample evaluates.
-    private static final int RESULTS_PER_EVALUATION = 4;
+    private static final int SKIPS_PER_EVALUATION = 4;
 
     /// The number of times that a differing evaluation is repeated to detect randomness.
-    private static final int REPETITIONS = 8;
+    private static final int NONDETERMINISM_RETRIES = 8;
 
     private final boolean auditsEveryResult;
     private long resultCount;
-    private long nextSample;
+    private long nextSampleResultCount;
 
     public CacheAudit(CacheSettings settings) {
         auditsEveryResult = settings.auditsEveryResult();
-        nextSample = settings.enabled().isEmpty() ? Long.MAX_VALUE : MIN_GAP;
+        nextSampleResultCount =
+                settings.enabledCaches().isEmpty() ? Long.MAX_VALUE : MIN_SAMPLE_INTERVAL;
     }
 
     /// Counts a result, and returns true if it belongs to the sample.
-    public boolean isDue() {
-        if (++resultCount < nextSample) {
+    public boolean shouldAuditResult() {
+        if (++resultCount < nextSampleResultCount) {
             return auditsEveryResult;
         }
-        nextSample = resultCount + MIN_GAP + resultCount / RESULTS_PER_GAP_INCREMENT;
+        nextSampleResultCount =
+                resultCount + MIN_SAMPLE_INTERVAL + resultCount / INTERVAL_GROWTH_DIVISOR;
         return true;
     }
 
     /// Postpones the next sample in proportion to the number of tuples that this one
     /// evaluated.
-    public void countEvaluations(long evaluationCount) {
-        nextSample += RESULTS_PER_EVALUATION * evaluationCount;
+    public void postponeNextSample(long evaluationCount) {
+        nextSampleResultCount += SKIPS_PER_EVALUATION * evaluationCount;
     }
 
     /// Returns true if uncached evaluation gives the cached result, and false if the cache is
@@ -60,14 +63,14 @@ public final class CacheAudit {
     /// @param sourceEvaluators the evaluators whose results were cached, with the claim to report
     ///   first
     /// @throws MistakeException if the results differ and the model may be nondeterministic
-    public static boolean agrees(
+    public static boolean agreesWithUncached(
             boolean cachedResult,
             BooleanSupplier uncachedEvaluation,
             List<ClaimEvaluator> sourceEvaluators) {
         if (isTrueWithoutError(uncachedEvaluation) == cachedResult) {
             return true;
         }
-        for (int i = 0; i < REPETITIONS; i++) {
+        for (int i = 0; i < NONDETERMINISM_RETRIES; i++) {
             if (isTrueWithoutError(uncachedEvaluation) == cachedResult) {
                 throw sourceEvaluators.getFirst().nondeterminismError();
             }

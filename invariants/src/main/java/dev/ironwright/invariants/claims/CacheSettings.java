@@ -11,49 +11,54 @@ import java.util.Set;
 /// Selects the claim caches of one search. The caches read it when they are created or miss,
 /// never on a hit.
 ///
-/// @param trackingThreshold the number of cache misses in a group at which read tracking is
+/// @param missesBeforeReadTracking the number of cache misses in a group at which read tracking is
 ///   considered
 /// @param auditsEveryResult whether [CacheAudit] examines every result instead of a sample
 public record CacheSettings(
-        Set<ClaimCache> enabled, int trackingThreshold, boolean auditsEveryResult) {
+        Set<ClaimCache> enabledCaches, int missesBeforeReadTracking, boolean auditsEveryResult) {
 
-    public static final int DEFAULT_TRACKING_THRESHOLD = 1 << 10;
+    public static final int DEFAULT_MISSES_BEFORE_TRACKING = 1 << 10;
 
     /// The system property with which benchmarks disable caches: names separated by commas.
     private static final String DISABLED_CACHES_PROPERTY =
             "ironwright.internal.disabledClaimCaches";
 
     public CacheSettings {
-        enabled = Sets.immutableEnumSet(enabled);
+        enabledCaches = Sets.immutableEnumSet(enabledCaches);
     }
 
     /// Returns the default settings of a mode.
-    public static CacheSettings of(Optimizations mode) {
-        var enabled =
-                mode.enabled() ? EnumSet.allOf(ClaimCache.class) : EnumSet.noneOf(ClaimCache.class);
-        for (var name :
+    public static CacheSettings of(Optimizations optimizations) {
+        var enabledCaches =
+                optimizations.enabled()
+                        ? EnumSet.allOf(ClaimCache.class)
+                        : EnumSet.noneOf(ClaimCache.class);
+        for (var cacheName :
                 Splitter.on(',')
                         .omitEmptyStrings()
                         .split(System.getProperty(DISABLED_CACHES_PROPERTY, ""))) {
-            enabled.remove(ClaimCache.valueOf(name));
+            enabledCaches.remove(ClaimCache.valueOf(cacheName));
         }
-        return new CacheSettings(enabled, mode.threshold(DEFAULT_TRACKING_THRESHOLD, 2), false);
-    }
-
-    public boolean uses(ClaimCache cache) {
-        return enabled.contains(cache);
-    }
-
-    public CacheSettings without(ClaimCache cache) {
         return new CacheSettings(
-                Sets.difference(enabled, Set.of(cache)), trackingThreshold, auditsEveryResult);
+                enabledCaches, optimizations.threshold(DEFAULT_MISSES_BEFORE_TRACKING, 2), false);
     }
 
-    public CacheSettings withTrackingThreshold(int misses) {
-        return new CacheSettings(enabled, misses, auditsEveryResult);
+    public boolean usesCache(ClaimCache cache) {
+        return enabledCaches.contains(cache);
+    }
+
+    public CacheSettings withoutCache(ClaimCache cache) {
+        return new CacheSettings(
+                Sets.difference(enabledCaches, Set.of(cache)),
+                missesBeforeReadTracking,
+                auditsEveryResult);
+    }
+
+    public CacheSettings withTrackingThreshold(int missCount) {
+        return new CacheSettings(enabledCaches, missCount, auditsEveryResult);
     }
 
     public CacheSettings auditingEveryResult() {
-        return new CacheSettings(enabled, trackingThreshold, true);
+        return new CacheSettings(enabledCaches, missesBeforeReadTracking, true);
     }
 }

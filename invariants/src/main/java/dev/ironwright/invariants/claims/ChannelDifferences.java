@@ -10,39 +10,39 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Computes and caches the packets that were added between two states of a channel.
 final class ChannelDifferences {
 
-    private final PairMap indexByPair = new PairMap();
-    private final CopyOnWriteArrayList<ImmutableIntArray> differences =
+    private final PairMap indexByContentIdPair = new PairMap();
+    private final CopyOnWriteArrayList<ImmutableIntArray> addedPacketLists =
             new CopyOnWriteArrayList<>();
 
     /// Returns the ids of the packets that are in `laterContentId` but not in `earlierContentId`.
-    ImmutableIntArray between(int earlierContentId, int laterContentId, InboxReader reader) {
-        int index = indexByPair.get(earlierContentId, laterContentId);
-        return index == PairMap.ABSENT
-                ? compute(earlierContentId, laterContentId, reader)
-                : differences.get(index);
+    ImmutableIntArray addedPacketIds(int earlierContentId, int laterContentId, InboxReader reader) {
+        int differenceIndex = indexByContentIdPair.get(earlierContentId, laterContentId);
+        return differenceIndex == PairMap.ABSENT
+                ? computeAddedPackets(earlierContentId, laterContentId, reader)
+                : addedPacketLists.get(differenceIndex);
     }
 
-    private ImmutableIntArray compute(
+    private ImmutableIntArray computeAddedPackets(
             int earlierContentId, int laterContentId, InboxReader reader) {
         // Read before locking this object: the reader locks the tables, which could deadlock.
-        var earlierMessages = reader.messagesOfView(earlierContentId);
+        var earlierMessageIds = reader.distinctMessageIds(earlierContentId);
         var addedPackets =
                 ImmutableIntArray.copyOf(
-                        reader.messagesOfView(laterContentId).stream()
-                                .filter(message -> !earlierMessages.contains(message)));
-        store(earlierContentId, laterContentId, addedPackets);
+                        reader.distinctMessageIds(laterContentId).stream()
+                                .filter(messageId -> !earlierMessageIds.contains(messageId)));
+        cacheDifference(earlierContentId, laterContentId, addedPackets);
         return addedPackets;
     }
 
-    private synchronized void store(
+    private synchronized void cacheDifference(
             int earlierContentId, int laterContentId, ImmutableIntArray addedPackets) {
-        if (indexByPair.get(earlierContentId, laterContentId) == PairMap.ABSENT) {
-            int index = differences.indexOf(addedPackets);
-            if (index < 0) {
-                index = differences.size();
-                differences.add(addedPackets);
+        if (indexByContentIdPair.get(earlierContentId, laterContentId) == PairMap.ABSENT) {
+            int differenceIndex = addedPacketLists.indexOf(addedPackets);
+            if (differenceIndex < 0) {
+                differenceIndex = addedPacketLists.size();
+                addedPacketLists.add(addedPackets);
             }
-            indexByPair.put(earlierContentId, laterContentId, index);
+            indexByContentIdPair.put(earlierContentId, laterContentId, differenceIndex);
         }
     }
 }

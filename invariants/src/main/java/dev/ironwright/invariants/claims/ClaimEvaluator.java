@@ -40,90 +40,93 @@ import java.util.stream.IntStream;
 /// calling its predicate.
 public final class ClaimEvaluator {
 
-    private final Tables tables;
-    private final ClaimType type;
+    private final Tables transitionTables;
+    private final ClaimType claimType;
     private final Constructor<? extends Claim> constructor;
-    private final List<Integer> stateComponents;
+    private final List<Integer> stateComponentIndices;
     private final List<List<?>> domains;
-    private final String methodName;
+    private final String predicateMethodName;
 
     /// The values of each component; state-dependent components have none.
     private final Object[][] constantDomains;
 
-    private final EvaluationLog log = new EvaluationLog();
+    private final EvaluationLog evaluationLog = new EvaluationLog();
     private final LongAdder evaluationCount = new LongAdder();
-    private final AtomicBoolean failed = new AtomicBoolean();
-    private volatile @Nullable Consumer<Evaluation> onEvaluation;
-    private volatile @Nullable Long deadline;
+    private final AtomicBoolean hasAnyFailure = new AtomicBoolean();
+    private volatile @Nullable Consumer<ClaimEvaluation> evaluationListener;
+    private volatile @Nullable Long abortAtNanos;
 
     /// One evaluation of a claim: the record, its witness candidates and the result.
-    record Evaluation(Claim claim, List<?> candidates, boolean fails) {}
+    record ClaimEvaluation(Claim claim, List<?> witnessCandidates, boolean isFailure) {}
 
-    private final Linearizability linearizability = new Linearizability();
+    private final LinearizabilityChecker linearizabilityChecker = new LinearizabilityChecker();
 
     /// The number of evaluations in which each named premise was true.
     private volatile Map<String, LongAdder> premiseCounters = Map.of();
 
-    public ClaimEvaluator(Tables tables, ClaimType type) {
-        this(tables, type, domains(tables, type));
+    public ClaimEvaluator(Tables transitionTables, ClaimType claimType) {
+        this(transitionTables, claimType, domains(transitionTables, claimType));
     }
 
     /// @param domains the values of each component that does not depend on the state
-    public ClaimEvaluator(Tables tables, ClaimType type, List<List<?>> domains) {
-        this.tables = tables;
-        this.type = type;
+    public ClaimEvaluator(Tables transitionTables, ClaimType claimType, List<List<?>> domains) {
+        this.transitionTables = transitionTables;
+        this.claimType = claimType;
         this.domains = List.copyOf(domains);
         constantDomains = domains.stream().map(List::toArray).toArray(Object[][]::new);
-        constructor = Records.constructor(type.record());
-        methodName = type.witness().isPresent() ? "witness" : "holds";
-        stateComponents =
-                IntStream.range(0, type.components().size())
-                        .filter(i -> type.components().get(i) instanceof Component.OfState)
+        constructor = Records.constructor(claimType.record());
+        predicateMethodName = claimType.witness().isPresent() ? "witness" : "holds";
+        stateComponentIndices =
+                IntStream.range(0, claimType.components().size())
+                        .filter(i -> claimType.components().get(i) instanceof Component.OfState)
                         .boxed()
                         .toList();
     }
 
-    private static List<List<?>> domains(Tables tables, ClaimType type) {
-        return type.components().stream().<List<?>>map(it -> domain(tables, type, it)).toList();
+    private static List<List<?>> domains(Tables transitionTables, ClaimType claimType) {
+        return claimType.components().stream()
+                .<List<?>>map(it -> domain(transitionTables, claimType, it))
+                .toList();
     }
 
-    private static List<?> domain(Tables tables, ClaimType type, Component component) {
+    private static List<?> domain(
+            Tables transitionTables, ClaimType claimType, Component component) {
         return switch (component) {
-            case Component.TheBounds _ -> List.of(tables.instance().bounds());
+            case Component.TheBounds _ -> List.of(transitionTables.instance().bounds());
             case Component.Values(var parameter) ->
-                    tables.instance().domains().of(type.record(), parameter);
+                    transitionTables.instance().domains().of(claimType.record(), parameter);
             case Component.OfState _ -> List.of();
         };
     }
 
     /// Returns the values of a component that does not depend on the state.
-    public List<?> domain(int component) {
-        return domains.get(component);
+    public List<?> domain(int componentIndex) {
+        return domains.get(componentIndex);
     }
 
     /// Registers a listener for every evaluation.
-    void onEvaluation(Consumer<Evaluation> listener) {
-        onEvaluation = listener;
+    void setEvaluationListener(Consumer<ClaimEvaluation> listener) {
+        evaluationListener = listener;
     }
 
     public boolean hasListener() {
-        return onEvaluation != null;
+        return evaluationListener != null;
     }
 
     /// Sets the [System#nanoTime] at which evaluation is aborted, or null for no limit.
     public void setDeadline(@Nullable Long nanoTime) {
-        deadline = nanoTime;
+        abortAtNanos = nanoTime;
     }
 
     private void checkDeadline() {
-        var deadlineNanos = deadline;
+        var deadlineNanos = abortAtNanos;
         if (deadlineNanos != null && System.nanoTime() - deadlineNanos > 0) {
-            throw new SlowClaimException(type.name());
+            throw new SlowClaimException(claimType.name());
         }
     }
 
-    public ClaimType type() {
-        return type;
+    public ClaimType claimType() {
+        return claimType;
     }
 
     /// Returns the values of each component; state-dependent components have an empty list.
@@ -132,84 +135,95 @@ public final class ClaimEvaluator {
     }
 
     /// Returns the indices of the record components that depend on the state.
-    public List<Integer> stateComponents() {
-        return stateComponents;
+    public List<Integer> stateComponentIndices() {
+        return stateComponentIndices;
     }
 
     /// Returns true if any evaluation so far has failed.
-    public boolean failed() {
-        return failed.get();
+    public boolean hasAnyFailure() {
+        return hasAnyFailure.get();
     }
 
-    public long evaluations() {
+    public long evaluationCount() {
         return evaluationCount.sum();
     }
 
     /// Returns the first tuple that violates the claim or, for a goal, satisfies it.
     ///
-    /// @param values the values of each state-dependent component
-    /// @param candidates the possible witnesses, if the claim is existential
+    /// @param stateDependentValues the values of each state-dependent component
+    /// @param witnessCandidates the possible witnesses, if the claim is existential
     /// @throws SlowClaimException if the deadline passes
-    public Optional<Claim> firstFailure(List<List<?>> values, List<?> candidates) {
-        return Optional.ofNullable(firstFailure(ranges(values), candidates));
+    public Optional<Claim> firstFailure(
+            List<List<?>> stateDependentValues, List<?> witnessCandidates) {
+        return Optional.ofNullable(
+                firstFailure(valuesByComponent(stateDependentValues), witnessCandidates));
     }
 
     /// Like [#firstFailure(List, List)], but returns null if all tuples hold.
     ///
-    /// @param ranges a result of [#newRanges], completed with the state-dependent values
-    public @Nullable Claim firstFailure(Object[][] ranges, List<?> candidates) {
-        var indexes = new int[ranges.length];
-        var tuple = new Object[ranges.length];
-        var watchdog = tables.invoker().watch();
-        int count = 0;
+    /// @param valuesByComponent a result of [#newValuesByComponent], completed with the
+    ///     state-dependent values
+    public @Nullable Claim firstFailure(Object[][] valuesByComponent, List<?> witnessCandidates) {
+        var valueIndices = new int[valuesByComponent.length];
+        var binding = new Object[valuesByComponent.length];
+        var watchdog = transitionTables.invoker().watch();
+        int evaluatedCount = 0;
         try {
-            for (boolean hasTuple = firstTuple(ranges, tuple);
-                    hasTuple;
-                    hasTuple = nextTuple(ranges, indexes, tuple)) {
+            for (boolean hasBinding = setFirstBinding(valuesByComponent, binding);
+                    hasBinding;
+                    hasBinding = advanceBinding(valuesByComponent, valueIndices, binding)) {
                 checkDeadline();
-                watchdog.enter(type.record(), methodName);
-                var claim = construct(tuple);
-                count++;
-                boolean fails = failsOrThrowsModelError(claim, candidates);
+                watchdog.enter(claimType.record(), predicateMethodName);
+                var claim = constructClaim(binding);
+                evaluatedCount++;
+                boolean isFailure = failsOrThrowsModelError(claim, witnessCandidates);
                 if (CacheAudit.ENABLED) {
-                    log.add(tuple, repeatedClaim -> fails(repeatedClaim, candidates) == fails);
+                    evaluationLog.add(
+                            binding,
+                            repeatedClaim ->
+                                    evaluatesToFailure(repeatedClaim, witnessCandidates)
+                                            == isFailure);
                 }
-                var listener = onEvaluation;
+                var listener = evaluationListener;
                 if (listener != null) {
-                    listener.accept(new Evaluation(claim, candidates, fails));
+                    listener.accept(new ClaimEvaluation(claim, witnessCandidates, isFailure));
                 }
-                if (fails) {
-                    failed.set(true);
+                if (isFailure) {
+                    hasAnyFailure.set(true);
                     return claim;
                 }
             }
             return null;
         } finally {
             watchdog.leave();
-            evaluationCount.add(count);
+            evaluationCount.add(evaluatedCount);
         }
     }
 
-    /// Sets each element of `tuple` to the first value of its range. Returns false if any
+    /// Sets each element of `binding` to the first value of its range. Returns false if any
     /// range is empty.
-    private static boolean firstTuple(Object[][] ranges, Object[] tuple) {
-        for (int i = 0; i < ranges.length; i++) {
-            if (ranges[i].length == 0) {
+    private static boolean setFirstBinding(Object[][] valuesByComponent, Object[] binding) {
+        for (int i = 0; i < valuesByComponent.length; i++) {
+            if (valuesByComponent[i].length == 0) {
                 return false;
             }
-            tuple[i] = ranges[i][0];
+            binding[i] = valuesByComponent[i][0];
         }
         return true;
     }
 
-    /// Advances `tuple` to the next combination of values from the ranges, in lexicographic
+    /// Advances `binding` to the next combination of values from the ranges, in lexicographic
     /// order. Returns false if it was already the last combination.
-    private static boolean nextTuple(Object[][] ranges, int[] indexes, Object[] tuple) {
-        for (int i = ranges.length - 1; i >= 0; i--) {
-            if (ranges[i].length > 1) {
-                indexes[i] = indexes[i] + 1 == ranges[i].length ? 0 : indexes[i] + 1;
-                tuple[i] = ranges[i][indexes[i]];
-                if (indexes[i] != 0) {
+    private static boolean advanceBinding(
+            Object[][] valuesByComponent, int[] valueIndices, Object[] binding) {
+        for (int i = valuesByComponent.length - 1; i >= 0; i--) {
+            if (valuesByComponent[i].length > 1) {
+                valueIndices[i] =
+                        valueIndices[i] + 1 == valuesByComponent[i].length
+                                ? 0
+                                : valueIndices[i] + 1;
+                binding[i] = valuesByComponent[i][valueIndices[i]];
+                if (valueIndices[i] != 0) {
                     return true;
                 }
             }
@@ -218,80 +232,85 @@ public final class ClaimEvaluator {
     }
 
     /// Reports every tuple that violates the claim.
-    public void failures(
-            List<List<?>> values, List<?> candidates, Consumer<FalseTuple> failureConsumer) {
-        failures(ranges(values), candidates, failureConsumer);
+    public void forEachFailure(
+            List<List<?>> stateDependentValues,
+            List<?> witnessCandidates,
+            Consumer<FailingBinding> failureConsumer) {
+        forEachFailure(valuesByComponent(stateDependentValues), witnessCandidates, failureConsumer);
     }
 
-    public void failures(
-            Object[][] ranges, List<?> candidates, Consumer<FalseTuple> failureConsumer) {
-        var indexes = new int[ranges.length];
-        var tuple = new Object[ranges.length];
-        for (boolean hasTuple = firstTuple(ranges, tuple);
-                hasTuple;
-                hasTuple = nextTuple(ranges, indexes, tuple)) {
-            var claim = instantiate(tuple);
+    public void forEachFailure(
+            Object[][] valuesByComponent,
+            List<?> witnessCandidates,
+            Consumer<FailingBinding> failureConsumer) {
+        var valueIndices = new int[valuesByComponent.length];
+        var binding = new Object[valuesByComponent.length];
+        for (boolean hasBinding = setFirstBinding(valuesByComponent, binding);
+                hasBinding;
+                hasBinding = advanceBinding(valuesByComponent, valueIndices, binding)) {
+            var claim = instantiate(binding);
             evaluationCount.increment();
-            if (fails(claim, candidates)) {
-                failureConsumer.accept(new FalseTuple(claim, candidates));
+            if (evaluatesToFailure(claim, witnessCandidates)) {
+                failureConsumer.accept(new FailingBinding(claim, witnessCandidates));
             }
         }
     }
 
     /// Returns the values of each component, with none for those that depend on the state.
-    Object[][] newRanges() {
-        var ranges = new Object[constantDomains.length][];
-        System.arraycopy(constantDomains, 0, ranges, 0, ranges.length);
-        return ranges;
+    Object[][] newValuesByComponent() {
+        var valuesByComponent = new Object[constantDomains.length][];
+        System.arraycopy(constantDomains, 0, valuesByComponent, 0, valuesByComponent.length);
+        return valuesByComponent;
     }
 
-    private Object[][] ranges(List<List<?>> values) {
-        var ranges = newRanges();
-        for (int i = 0; i < values.size(); i++) {
-            ranges[stateComponents.get(i)] = values.get(i).toArray();
+    private Object[][] valuesByComponent(List<List<?>> stateDependentValues) {
+        var valuesByComponent = newValuesByComponent();
+        for (int i = 0; i < stateDependentValues.size(); i++) {
+            valuesByComponent[stateComponentIndices.get(i)] = stateDependentValues.get(i).toArray();
         }
-        return ranges;
+        return valuesByComponent;
     }
 
     /// Returns the number of evaluations in which each named premise was true.
-    public Map<String, Long> premises() {
-        var counts = new LinkedHashMap<String, Long>();
-        premiseCounters.forEach((name, count) -> counts.put(name, count.sum()));
-        return counts;
+    public Map<String, Long> premiseTrueCounts() {
+        var countsByPremise = new LinkedHashMap<String, Long>();
+        premiseCounters.forEach(
+                (premiseName, counter) -> countsByPremise.put(premiseName, counter.sum()));
+        return countsByPremise;
     }
 
-    private LongAdder premiseCounter(String name) {
-        var counter = premiseCounters.get(name);
-        return counter != null ? counter : addPremiseCounter(name);
+    private LongAdder premiseCounter(String premiseName) {
+        var counter = premiseCounters.get(premiseName);
+        return counter != null ? counter : addPremiseCounter(premiseName);
     }
 
-    private synchronized LongAdder addPremiseCounter(String name) {
+    private synchronized LongAdder addPremiseCounter(String premiseName) {
         var updatedCounters = new LinkedHashMap<>(premiseCounters);
-        var count = updatedCounters.computeIfAbsent(name, _ -> new LongAdder());
+        var counter = updatedCounters.computeIfAbsent(premiseName, _ -> new LongAdder());
         premiseCounters = updatedCounters;
-        return count;
+        return counter;
     }
 
     /// Instantiates a claim that has exactly one tuple.
     ///
-    /// @param values the value of each state-dependent component
-    public Claim instantiateOnlyTuple(List<List<?>> values) {
-        return instantiate(onlyTuple(values));
+    /// @param stateDependentValues the value of each state-dependent component
+    public Claim instantiateOnlyBinding(List<List<?>> stateDependentValues) {
+        return instantiate(onlyBinding(stateDependentValues));
     }
 
     /// Logs an evaluation of a claim that has exactly one tuple, for [#requireReproducible].
     ///
     /// @param hasSameResult repeats the evaluation, and compares the result with the first
     ///   one
-    public void logEvaluation(List<List<?>> values, Predicate<Claim> hasSameResult) {
-        log.add(onlyTuple(values), hasSameResult);
+    public void logEvaluation(List<List<?>> stateDependentValues, Predicate<Claim> hasSameResult) {
+        evaluationLog.add(onlyBinding(stateDependentValues), hasSameResult);
     }
 
     /// Repeats the evaluations so far, which are logged only if assertions are enabled.
     ///
     /// @throws MistakeException if a result differs, or there were too many to log
     void requireReproducible() {
-        if (!log.isReproducible(this::instantiate)) {
+        if (!evaluationLog.isReproducible(this::instantiate)) {
             throw nondeterminismError();
         }
     }
@@ -300,85 +319,91 @@ public final class ClaimEvaluator {
     public MistakeException nondeterminismError() {
         return new Mistake(
                         Mistake.Kind.UNSTABLE,
-                        Mistake.Site.of(type.record()),
-                        "a claim returned different results for the same values: " + type.name(),
+                        Mistake.Site.of(claimType.record()),
+                        "a claim returned different results for the same values: "
+                                + claimType.name(),
                         "Make the claim deterministic: do not use clocks, randomness"
                                 + " or static variables, and do not modify the state.")
                 .asException();
     }
 
-    private Object[] onlyTuple(List<List<?>> values) {
-        var ranges = ranges(values);
-        var tuple = new Object[ranges.length];
-        Arrays.setAll(tuple, i -> ranges[i][0]);
-        return tuple;
+    private Object[] onlyBinding(List<List<?>> stateDependentValues) {
+        var valuesByComponent = valuesByComponent(stateDependentValues);
+        var binding = new Object[valuesByComponent.length];
+        Arrays.setAll(binding, i -> valuesByComponent[i][0]);
+        return binding;
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
-    public <T> T invoke(Claim claim, String methodName, Supplier<T> code) {
-        return tables.invoker()
+    public <T> T invokeClaimMethod(Claim claim, String methodName, Supplier<T> claimCode) {
+        return transitionTables
+                .invoker()
                 .invoke(
-                        type.record(),
+                        claimType.record(),
                         methodName,
-                        code,
-                        thrown -> exceptionAsModelError(claim.toString(), methodName, thrown));
+                        claimCode,
+                        exception ->
+                                exceptionAsModelError(claim.toString(), methodName, exception));
     }
 
     /// Instantiates the claim's record from one value per component.
-    public Claim claim(List<?> tuple) {
-        return instantiate(tuple.toArray());
+    public Claim instantiateClaim(List<?> binding) {
+        return instantiate(binding.toArray());
     }
 
-    private Claim instantiate(Object[] tuple) {
-        var watchdog = tables.invoker().watch();
-        watchdog.enter(type.record(), type.name());
+    private Claim instantiate(Object[] binding) {
+        var watchdog = transitionTables.invoker().watch();
+        watchdog.enter(claimType.record(), claimType.name());
         try {
-            return construct(tuple);
+            return constructClaim(binding);
         } finally {
             watchdog.leave();
         }
     }
 
-    private Claim construct(Object[] tuple) {
+    private Claim constructClaim(Object[] binding) {
         try {
-            return Records.construct(constructor, tuple);
+            return Records.construct(constructor, binding);
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             throw new MistakeException(
-                    exceptionAsModelError(type.name() + Arrays.asList(tuple), type.name(), e), e);
+                    exceptionAsModelError(
+                            claimType.name() + Arrays.asList(binding), claimType.name(), e),
+                    e);
         }
     }
 
-    boolean fails(Claim claim, List<?> candidates) {
-        var watchdog = tables.invoker().watch();
-        watchdog.enter(type.record(), methodName);
+    boolean evaluatesToFailure(Claim claim, List<?> witnessCandidates) {
+        var watchdog = transitionTables.invoker().watch();
+        watchdog.enter(claimType.record(), predicateMethodName);
         try {
-            return failsOrThrowsModelError(claim, candidates);
+            return failsOrThrowsModelError(claim, witnessCandidates);
         } finally {
             watchdog.leave();
         }
     }
 
-    private boolean failsOrThrowsModelError(Claim claim, List<?> candidates) {
+    private boolean failsOrThrowsModelError(Claim claim, List<?> witnessCandidates) {
         try {
-            return callPredicate(claim, candidates);
+            return callPredicate(claim, witnessCandidates);
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(exceptionAsModelError(claim.toString(), methodName, e), e);
+            throw new MistakeException(
+                    exceptionAsModelError(claim.toString(), predicateMethodName, e), e);
         }
     }
 
-    private boolean callPredicate(Claim claim, List<?> candidates) {
+    private boolean callPredicate(Claim claim, List<?> witnessCandidates) {
         return switch (claim) {
-            case InParts c -> !allConjunctsHold(c.parts());
-            case Linearizable c -> !linearizability.isLinearizable(c);
-            case Invariant c -> !c.holds();
-            case StepInvariant c -> !c.holds();
-            case Constraint c -> !c.holds();
-            case Final c -> !c.holds();
-            case Reachable c -> c.holds();
+            case InParts typedClaim -> !allConjunctsHold(typedClaim.parts());
+            case Linearizable typedClaim -> !linearizabilityChecker.isLinearizable(typedClaim);
+            case Invariant typedClaim -> !typedClaim.holds();
+            case StepInvariant typedClaim -> !typedClaim.holds();
+            case Constraint typedClaim -> !typedClaim.holds();
+            case Final typedClaim -> !typedClaim.holds();
+            case Reachable typedClaim -> typedClaim.holds();
             case StepConstraint _ ->
                     throw new IllegalStateException(
                             "a step constraint cannot be evaluated on a state");
@@ -388,7 +413,7 @@ public final class ClaimEvaluator {
             case Refinement<?> _ ->
                     throw new IllegalStateException(
                             "a refinement must be checked by RefinementTable");
-            case Witnessed<?> c -> lacksWitness(c, candidates);
+            case Witnessed<?> typedClaim -> lacksWitness(typedClaim, witnessCandidates);
         };
     }
 
@@ -396,11 +421,11 @@ public final class ClaimEvaluator {
     /// an implication, also counts how often its premise is true.
     private boolean allConjunctsHold(List<Part> conjuncts) {
         for (var conjunct : conjuncts) {
-            boolean applies = conjunct.applies();
+            boolean premiseHolds = conjunct.applies();
             if (conjunct.premise().isPresent()) {
-                premiseCounter(conjunct.name()).add(applies ? 1 : 0);
+                premiseCounter(conjunct.name()).add(premiseHolds ? 1 : 0);
             }
-            if (applies && !conjunct.conclusion().getAsBoolean()) {
+            if (premiseHolds && !conjunct.conclusion().getAsBoolean()) {
                 return false;
             }
         }
@@ -408,12 +433,12 @@ public final class ClaimEvaluator {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private boolean lacksWitness(Witnessed<?> claim, List<?> candidates) {
-        Optional<?> witness = ((Witnessed) claim).witness(candidates);
-        if (witness.isPresent() && !isAmong(candidates, witness.get())) {
+    private boolean lacksWitness(Witnessed<?> claim, List<?> witnessCandidates) {
+        Optional<?> witness = ((Witnessed) claim).witness(witnessCandidates);
+        if (witness.isPresent() && !isAmong(witnessCandidates, witness.get())) {
             throw new Mistake(
                             Mistake.Kind.CLAIM_THREW,
-                            Mistake.Site.of(type.record(), "witness"),
+                            Mistake.Site.of(claimType.record(), "witness"),
                             "claim %s returned the witness %s, which is not in the state"
                                     .formatted(claim, witness.get()),
                             "Return one of the candidates, not a new record.")
@@ -425,33 +450,37 @@ public final class ClaimEvaluator {
     /// Returns true if the witness is one of the candidates. Compares by identity first,
     /// which usually succeeds and reads no fields.
     @SuppressWarnings("ReferenceEquality")
-    private static boolean isAmong(List<?> candidates, Object witness) {
-        return candidates.stream().anyMatch(each -> each == witness)
-                || candidates.contains(witness);
+    private static boolean isAmong(List<?> witnessCandidates, Object witness) {
+        return witnessCandidates.stream().anyMatch(candidate -> candidate == witness)
+                || witnessCandidates.contains(witness);
     }
 
-    private Mistake exceptionAsModelError(String claim, String methodName, Throwable thrown) {
-        int line = 0;
-        for (var frame : thrown.getStackTrace()) {
-            if (frame.getClassName().equals(type.record().getName())) {
-                line = frame.getLineNumber();
+    private Mistake exceptionAsModelError(
+            String claimText, String methodName, Throwable exception) {
+        int lineNumber = 0;
+        for (var frame : exception.getStackTrace()) {
+            if (frame.getClassName().equals(claimType.record().getName())) {
+                lineNumber = frame.getLineNumber();
                 break;
             }
         }
-        var site =
+        var errorSite =
                 new Mistake.Site(
-                        type.record().getName(),
+                        claimType.record().getName(),
                         methodName,
-                        line,
+                        lineNumber,
                         Optional.empty(),
                         Optional.empty());
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
-                site,
+                errorSite,
                 "a claim threw %s while evaluating %s: %s"
-                        .formatted(thrown.getClass().getSimpleName(), claim, thrown.getMessage()),
+                        .formatted(
+                                exception.getClass().getSimpleName(),
+                                claimText,
+                                exception.getMessage()),
                 UsualCause.of(
-                        thrown,
+                        exception,
                         "Check for a case that the claim does not handle, such as an"
                                 + " empty list."));
     }

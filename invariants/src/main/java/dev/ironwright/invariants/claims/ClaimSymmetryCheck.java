@@ -1,9 +1,9 @@
 package dev.ironwright.invariants.claims;
 
-import dev.ironwright.explorer.tables.AsymmetryMistake;
+import dev.ironwright.explorer.tables.AsymmetryErrors;
 import dev.ironwright.explorer.tables.Equivariance.Exchange;
 import dev.ironwright.explorer.tables.Images;
-import dev.ironwright.invariants.claims.ClaimEvaluator.Evaluation;
+import dev.ironwright.invariants.claims.ClaimEvaluator.ClaimEvaluation;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Hosts;
@@ -28,112 +28,128 @@ public final class ClaimSymmetryCheck implements Runnable {
     private static final int MAX_EXTRA_CHECKS = 20_000;
 
     private final ClaimEvaluator evaluator;
-    private final List<Exchange> exchanges;
-    private final Queue<Evaluation> pendingEvaluations = new ConcurrentLinkedQueue<>();
-    private final Queue<Evaluation> images = new ArrayDeque<>();
-    private final Set<Tuple> queuedTuples = new HashSet<>();
-    private final Set<Tuple> checkedTuples = new HashSet<>();
-    private int extraChecks;
+    private final List<Exchange> symmetrySwaps;
+    private final Queue<ClaimEvaluation> pendingEvaluations = new ConcurrentLinkedQueue<>();
+    private final Queue<ClaimEvaluation> swappedEvaluations = new ArrayDeque<>();
+    private final Set<ClaimBinding> queuedBindings = new HashSet<>();
+    private final Set<ClaimBinding> checkedBindings = new HashSet<>();
+    private int extraCheckCount;
 
-    private record Tuple(Claim claim, List<?> candidates) {}
+    private record ClaimBinding(Claim claim, List<?> witnessCandidates) {}
 
-    private ClaimSymmetryCheck(ClaimEvaluator evaluator, List<Exchange> exchanges) {
+    private ClaimSymmetryCheck(ClaimEvaluator evaluator, List<Exchange> symmetrySwaps) {
         this.evaluator = evaluator;
-        this.exchanges = List.copyOf(exchanges);
+        this.symmetrySwaps = List.copyOf(symmetrySwaps);
     }
 
     /// Starts recording the evaluations of a claim.
-    public static ClaimSymmetryCheck of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
-        var symmetryCheck = new ClaimSymmetryCheck(evaluator, exchanges);
-        evaluator.onEvaluation(symmetryCheck.pendingEvaluations::add);
+    public static ClaimSymmetryCheck startRecording(
+            ClaimEvaluator evaluator, List<Exchange> symmetrySwaps) {
+        var symmetryCheck = new ClaimSymmetryCheck(evaluator, symmetrySwaps);
+        evaluator.setEvaluationListener(symmetryCheck.pendingEvaluations::add);
         return symmetryCheck;
     }
 
     @Override
     public void run() {
-        if (checkedTuples.isEmpty()) {
-            checkDomains();
+        if (checkedBindings.isEmpty()) {
+            checkDomainsAreSymmetric();
         }
-        for (var next = pendingEvaluations.poll(); next != null; next = pendingEvaluations.poll()) {
-            checkEvaluation(next);
+        for (var pendingEvaluation = pendingEvaluations.poll();
+                pendingEvaluation != null;
+                pendingEvaluation = pendingEvaluations.poll()) {
+            checkEvaluation(pendingEvaluation);
         }
-        while (!images.isEmpty() && extraChecks < MAX_EXTRA_CHECKS) {
-            extraChecks++;
-            checkEvaluation(images.remove());
+        while (!swappedEvaluations.isEmpty() && extraCheckCount < MAX_EXTRA_CHECKS) {
+            extraCheckCount++;
+            checkEvaluation(swappedEvaluations.remove());
         }
     }
 
     /// Checks that the domain of each claim parameter is closed under the symmetry: swapping
     /// interchangeable hosts or values must yield another value of the domain.
-    private void checkDomains() {
+    private void checkDomainsAreSymmetric() {
         for (var domain : evaluator.domains()) {
             for (var value : domain) {
-                for (var exchange : exchanges) {
-                    var image = exchange.images().of(value);
-                    if (!domain.contains(image)) {
-                        throw AsymmetryMistake.differs(
-                                evaluator.type().record(),
+                for (var swap : symmetrySwaps) {
+                    var swappedValue = swap.images().of(value);
+                    if (!domain.contains(swappedValue)) {
+                        throw AsymmetryErrors.createMismatchError(
+                                evaluator.claimType().record(),
                                 "a parameter ranges over only some of the"
                                         + " interchangeable hosts or values",
-                                exchange.words(),
+                                swap.words(),
                                 "ranges over " + value,
-                                "does not range over " + image);
+                                "does not range over " + swappedValue);
                     }
                 }
             }
         }
     }
 
-    private void checkEvaluation(Evaluation evaluation) {
-        if (!checkedTuples.add(new Tuple(evaluation.claim(), evaluation.candidates()))) {
+    private void checkEvaluation(ClaimEvaluation evaluation) {
+        if (!checkedBindings.add(
+                new ClaimBinding(evaluation.claim(), evaluation.witnessCandidates()))) {
             return;
         }
-        for (var exchange : exchanges) {
-            var image = evaluationUnderSwap(evaluation, exchange);
-            if (image.fails() != evaluation.fails()) {
+        for (var swap : symmetrySwaps) {
+            var swappedEvaluation = evaluationUnderSwap(evaluation, swap);
+            if (swappedEvaluation.isFailure() != evaluation.isFailure()) {
                 throw asymmetryError(
-                        evaluation, exchange, "%s: %s".formatted(image.claim(), describe(image)));
+                        evaluation,
+                        swap,
+                        "%s: %s"
+                                .formatted(
+                                        swappedEvaluation.claim(),
+                                        truthValueText(swappedEvaluation)));
             }
-            if (queuedTuples.add(new Tuple(image.claim(), image.candidates()))) {
-                images.add(image);
+            if (queuedBindings.add(
+                    new ClaimBinding(
+                            swappedEvaluation.claim(), swappedEvaluation.witnessCandidates()))) {
+                swappedEvaluations.add(swappedEvaluation);
             }
         }
     }
 
-    private Evaluation evaluationUnderSwap(Evaluation evaluation, Exchange exchange) {
-        var images = exchange.images();
+    private ClaimEvaluation evaluationUnderSwap(ClaimEvaluation evaluation, Exchange swap) {
+        var permutation = swap.images();
         try {
-            var claim = (Claim) images.of(evaluation.claim());
-            var candidates = candidates(evaluation.candidates(), images);
-            return new Evaluation(claim, candidates, evaluator.fails(claim, candidates));
+            var claim = (Claim) permutation.of(evaluation.claim());
+            var witnessCandidates = permuteWitnesses(evaluation.witnessCandidates(), permutation);
+            return new ClaimEvaluation(
+                    claim,
+                    witnessCandidates,
+                    evaluator.evaluatesToFailure(claim, witnessCandidates));
         } catch (MistakeException e) {
-            throw asymmetryError(evaluation, exchange, e.mistake().what());
+            throw asymmetryError(evaluation, swap, e.mistake().what());
         }
     }
 
     /// Applies a symmetry permutation to the possible witnesses (hosts or packets) of an
     /// existential claim, and returns them in canonical order.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static List<?> candidates(List<?> witnesses, Images images) {
+    private static List<?> permuteWitnesses(List<?> witnesses, Images permutation) {
         if (witnesses.isEmpty()) {
             return witnesses;
         }
         return witnesses.getFirst() instanceof At<?>
-                ? ((Hosts<?>) images.of(new Hosts(witnesses))).all()
-                : ((Packets<?>) images.of(new Packets(witnesses))).all();
+                ? ((Hosts<?>) permutation.of(new Hosts(witnesses))).all()
+                : ((Packets<?>) permutation.of(new Packets(witnesses))).all();
     }
 
-    private static String describe(Evaluation evaluation) {
-        return evaluation.fails() == (evaluation.claim() instanceof Reachable) ? "true" : "false";
+    private static String truthValueText(ClaimEvaluation evaluation) {
+        return evaluation.isFailure() == (evaluation.claim() instanceof Reachable)
+                ? "true"
+                : "false";
     }
 
     private static MistakeException asymmetryError(
-            Evaluation evaluation, Exchange exchange, String image) {
-        return AsymmetryMistake.differs(
+            ClaimEvaluation evaluation, Exchange swap, String swappedResultText) {
+        return AsymmetryErrors.createMismatchError(
                 evaluation.claim().getClass(),
                 "a claim treats interchangeable hosts or values differently",
-                exchange.words(),
-                "%s: %s".formatted(evaluation.claim(), describe(evaluation)),
-                image);
+                swap.words(),
+                "%s: %s".formatted(evaluation.claim(), truthValueText(evaluation)),
+                swappedResultText);
     }
 }

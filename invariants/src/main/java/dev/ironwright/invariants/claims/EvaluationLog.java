@@ -14,44 +14,47 @@ import java.util.function.Predicate;
 /// nondeterministic claim from a wrong cache. Thread-safe.
 final class EvaluationLog {
 
-    private static final int CAPACITY = 1 << 12;
+    private static final int MAX_LOGGED_EVALUATIONS = 1 << 12;
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<LoggedEvaluation> loggedEvaluations = new ArrayList<>();
     private volatile boolean isFull;
 
-    private record Entry(List<Object> tuple, Predicate<Claim> hasSameResult) {}
+    private record LoggedEvaluation(List<Object> binding, Predicate<Claim> hasSameResult) {}
 
     /// @param hasSameResult repeats the evaluation, and compares the result with the first
     ///   one
-    void add(Object[] tuple, Predicate<Claim> hasSameResult) {
+    void add(Object[] binding, Predicate<Claim> hasSameResult) {
         if (isFull) {
             return;
         }
-        var values = Arrays.stream(tuple).map(EvaluationLog::withoutRecording).toList();
+        var componentValues =
+                Arrays.stream(binding).map(EvaluationLog::unwrapRecordingList).toList();
         synchronized (this) {
-            entries.add(new Entry(values, hasSameResult));
-            isFull = entries.size() >= CAPACITY;
+            loggedEvaluations.add(new LoggedEvaluation(componentValues, hasSameResult));
+            isFull = loggedEvaluations.size() >= MAX_LOGGED_EVALUATIONS;
         }
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object withoutRecording(Object value) {
-        return value instanceof Packets<?>(var all) && all instanceof RecordingList recording
-                ? new Packets(recording.source())
+    private static Object unwrapRecordingList(Object value) {
+        return value instanceof Packets<?>(var allPackets)
+                        && allPackets instanceof RecordingList recordingList
+                ? new Packets(recordingList.underlyingPackets())
                 : value;
     }
 
     /// Returns true if every evaluation so far was logged, and gives the same result again.
-    boolean isReproducible(Function<Object[], Claim> instantiate) {
-        List<Entry> loggedEntries;
+    boolean isReproducible(Function<Object[], Claim> claimFactory) {
+        List<LoggedEvaluation> evaluationsSnapshot;
         synchronized (this) {
-            loggedEntries = List.copyOf(entries);
+            evaluationsSnapshot = List.copyOf(loggedEvaluations);
         }
         try {
             return !isFull
-                    && loggedEntries.stream()
+                    && evaluationsSnapshot.stream()
                             .allMatch(it ->
-                                    it.hasSameResult.test(instantiate.apply(it.tuple.toArray())));
+                                    it.hasSameResult.test(
+                                            claimFactory.apply(it.binding.toArray())));
         } catch (MistakeException _) {
             return false;
         }

@@ -4,7 +4,7 @@ import com.google.common.base.Equivalence;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
-import dev.ironwright.explorer.ids.TupleMap;
+import dev.ironwright.explorer.ids.IdSequenceCache;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.SlotValues;
@@ -24,18 +24,18 @@ import java.util.stream.IntStream;
 /// the *elements* that the quantifier ranges over. A channel has one element per packet; most
 /// other parts have a single element, whose id equals the view.
 public sealed interface ObservedPart
-        permits ObservedPart.Host,
-                ObservedPart.Packets,
+        permits ObservedPart.HostState,
+                ObservedPart.ChannelPackets,
                 ObservedPart.Inbox,
                 ObservedPart.AllPackets,
-                ObservedPart.Abstract,
-                ObservedPart.Variables,
-                AllHostsPart,
-                ChangedPart,
-                CollectionPart {
+                ObservedPart.AbstractState,
+                ObservedPart.GlobalVariables,
+                ObservedRoleHosts,
+                ObservedSlotChange,
+                ObservedCollection {
 
-    /// Returns the id of this part's content. Only [ChangedPart] uses `before`.
-    int view(int[] before, int[] state);
+    /// Returns the id of this part's content. Only [ObservedSlotChange] uses `stateBefore`.
+    int valueId(int[] stateBefore, int[] stateVector);
 
     /// Returns true if a view can have any number of elements, rather than exactly one.
     default boolean isMultiValued() {
@@ -43,124 +43,135 @@ public sealed interface ObservedPart
     }
 
     /// Returns the ids of a view's elements.
-    default ImmutableIntArray elements(int view) {
-        return ImmutableIntArray.of(view);
+    default ImmutableIntArray elementIds(int valueId) {
+        return ImmutableIntArray.of(valueId);
     }
 
     /// Returns the element with this id.
-    Object value(int element);
+    Object elementValue(int elementId);
 
     /// Returns true if the view may depend on this slot.
-    boolean reads(int slot);
+    boolean readsSlot(int slot);
 
     /// Returns true if the change to this slot is guaranteed to leave the view unchanged.
-    default boolean ignoresChange(int slot, int[] before, int[] state) {
-        return !reads(slot);
+    default boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
+        return !readsSlot(slot);
     }
 
     /// Returns the values that a component ranges over in this view.
-    default List<?> values(int view) {
-        var elements = elements(view);
-        var values = new Object[elements.length()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = value(elements.get(i));
+    default List<?> elementValues(int valueId) {
+        var elementIds = elementIds(valueId);
+        var elementValues = new Object[elementIds.length()];
+        for (int i = 0; i < elementValues.length; i++) {
+            elementValues[i] = elementValue(elementIds.get(i));
         }
-        return Arrays.asList(values);
+        return Arrays.asList(elementValues);
     }
 
-    /// Returns the value of a single-valued part in a state. Unlike [#view], this accepts
+    /// Returns the value of a single-valued part in a state. Unlike [#valueId], this accepts
     /// temporary ids, and avoids assigning ids to combinations of slots.
-    default Object valueIn(int[] before, int[] state, SlotValues decoder) {
-        return value(view(before, state));
+    default Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
+        return elementValue(valueId(stateBefore, stateVector));
     }
 
     /// Appends ids that identify this part's content in a state.
-    default void addKey(int[] state, TupleMap.Key into) {
-        into.add(view(state, state));
+    default void appendToKey(int[] stateVector, IdSequenceCache.IdSequenceKey keyBuilder) {
+        keyBuilder.add(valueId(stateVector, stateVector));
     }
 
     /// Returns true if the view has no elements.
-    default boolean isEmpty(int view) {
+    default boolean hasNoElements(int valueId) {
         return false;
     }
 
-    /// Returns the elements that are in `later` but not in `earlier`.
-    default ImmutableIntArray newElements(int earlier, int later) {
-        return earlier == later ? ImmutableIntArray.of() : elements(later);
+    /// Returns the elements that are in `laterValueId` but not in `earlierValueId`.
+    default ImmutableIntArray addedElementIds(int earlierValueId, int laterValueId) {
+        return earlierValueId == laterValueId ? ImmutableIntArray.of() : elementIds(laterValueId);
     }
 
     /// Returns the underlying slots, or an empty list if field reads are not tracked for this
     /// part.
-    default List<SlotRef> slots() {
+    default List<SlotRef> underlyingSlots() {
         return List.of();
     }
 
     /// Returns a list with the value of each single-valued part.
-    static List<List<?>> valuesIn(
-            List<ObservedPart> parts, int[] before, int[] state, SlotValues decoder) {
-        var values = new ArrayList<List<?>>(parts.size());
-        for (var part : parts) {
-            values.add(List.of(part.valueIn(before, state, decoder)));
+    static List<List<?>> valuesInState(
+            List<ObservedPart> observedParts,
+            int[] stateBefore,
+            int[] stateVector,
+            SlotValues decoder) {
+        var valuesByPart = new ArrayList<List<?>>(observedParts.size());
+        for (var observedPart : observedParts) {
+            valuesByPart.add(List.of(observedPart.valueInState(stateBefore, stateVector, decoder)));
         }
-        return values;
+        return valuesByPart;
     }
 
     /// A reference to one slot of the state vector.
     ///
-    /// @param before whether it refers to the value before the step
-    record SlotRef(int slot, boolean before) {}
+    /// @param isBeforeStep whether it refers to the value before the step
+    record SlotRef(int slot, boolean isBeforeStep) {}
 
     /// The local state of one host.
-    record Host(Tables tables, int host) implements ObservedPart {
+    record HostState(Tables transitionTables, int hostIndex) implements ObservedPart {
 
         @Override
-        public int view(int[] before, int[] state) {
-            return state[host];
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            return stateVector[hostIndex];
         }
 
         @Override
-        public Object value(int element) {
-            return located(tables, host, element);
+        public Object elementValue(int elementId) {
+            return hostWithState(transitionTables, hostIndex, elementId);
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
-            return new At<>(tables.hostId(host), decoder.value(host, state[host]));
+        public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
+            return new At<>(
+                    transitionTables.hostId(hostIndex),
+                    decoder.value(hostIndex, stateVector[hostIndex]));
         }
 
         @Override
-        public boolean reads(int slot) {
-            return slot == host;
+        public boolean readsSlot(int slot) {
+            return slot == hostIndex;
         }
 
         @Override
-        public List<SlotRef> slots() {
-            return List.of(new SlotRef(host, false));
+        public List<SlotRef> underlyingSlots() {
+            return List.of(new SlotRef(hostIndex, false));
         }
 
-        static At<?> located(Tables tables, int host, int state) {
-            return new At<>(tables.instance().hosts().get(host), tables.state(host, state));
+        static At<?> hostWithState(Tables transitionTables, int hostIndex, int stateId) {
+            return new At<>(
+                    transitionTables.instance().hosts().get(hostIndex),
+                    transitionTables.state(hostIndex, stateId));
         }
     }
 
     /// The in-flight packets of one message type from one host to another.
-    record Packets(InboxReader reader, Channel channel, ChannelDifferences differences)
+    record ChannelPackets(
+            InboxReader inboxReader, Channel channel, ChannelDifferences channelDifferences)
             implements ObservedPart {
 
-        Packets(InboxReader reader, Channel channel) {
-            this(reader, channel, new ChannelDifferences());
+        ChannelPackets(InboxReader inboxReader, Channel channel) {
+            this(inboxReader, channel, new ChannelDifferences());
         }
 
         @Override
-        public int view(int[] before, int[] state) {
-            int content = state[channel.slot()];
-            return content == 0 ? 0 : reader.view(channel, content);
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            int channelContentId = stateVector[channel.slot()];
+            return channelContentId == 0
+                    ? 0
+                    : inboxReader.filteredContentId(channel, channelContentId);
         }
 
         /// Returns the ids of all messages of a type that were ever sent on this channel.
-        public IntStream everSent(Class<?> type) {
+        public IntStream everSentMessageIds(Class<?> messageType) {
             return IntStream.range(0, channel.sent())
-                    .filter(message -> type.isInstance(channel.packet(message).message()));
+                    .filter(messageId ->
+                            messageType.isInstance(channel.packet(messageId).message()));
         }
 
         @Override
@@ -169,172 +180,186 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public ImmutableIntArray elements(int view) {
-            return reader.messagesOfView(view);
+        public ImmutableIntArray elementIds(int valueId) {
+            return inboxReader.distinctMessageIds(valueId);
         }
 
         @Override
-        public Object value(int element) {
-            return channel.packet(element);
+        public Object elementValue(int elementId) {
+            return channel.packet(elementId);
         }
 
         @Override
-        public ImmutableIntArray newElements(int earlier, int later) {
-            return earlier == later
+        public ImmutableIntArray addedElementIds(int earlierValueId, int laterValueId) {
+            return earlierValueId == laterValueId
                     ? ImmutableIntArray.of()
-                    : differences.between(earlier, later, reader);
+                    : channelDifferences.addedPacketIds(earlierValueId, laterValueId, inboxReader);
         }
 
         @Override
-        public boolean ignoresChange(int slot, int[] before, int[] state) {
-            return !reads(slot) || ignoresChange(reader, channel, before, state);
+        public boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
+            return !readsSlot(slot)
+                    || ignoresChange(inboxReader, channel, stateBefore, stateVector);
         }
 
         static boolean ignoresChange(
-                InboxReader reader, Channel channel, int[] before, int[] state) {
+                InboxReader inboxReader, Channel channel, int[] stateBefore, int[] stateVector) {
             int slot = channel.slot();
-            return reader.view(channel, before[slot]) == reader.view(channel, state[slot]);
+            return inboxReader.filteredContentId(channel, stateBefore[slot])
+                    == inboxReader.filteredContentId(channel, stateVector[slot]);
         }
 
         @Override
-        public boolean reads(int slot) {
+        public boolean readsSlot(int slot) {
             return slot == channel.slot();
         }
 
         @Override
-        public boolean isEmpty(int view) {
-            return view == 0;
+        public boolean hasNoElements(int valueId) {
+            return valueId == 0;
         }
     }
 
     /// The in-flight packets of one message type addressed to one host, as a single value.
-    record Inbox(Tables tables, InboxReader reader) implements ObservedPart {
+    record Inbox(Tables transitionTables, InboxReader inboxReader) implements ObservedPart {
 
         @Override
-        public int view(int[] before, int[] state) {
-            return reader.inbox(state);
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            return inboxReader.inboxIdIn(stateVector);
         }
 
         @Override
-        public Object value(int element) {
-            return reader.value(element);
+        public Object elementValue(int elementId) {
+            return inboxReader.inboxWithId(elementId);
         }
 
         @Override
-        public boolean ignoresChange(int slot, int[] before, int[] state) {
-            return !reads(slot)
-                    || Packets.ignoresChange(reader, tables.channelAt(slot), before, state);
+        public boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
+            return !readsSlot(slot)
+                    || ChannelPackets.ignoresChange(
+                            inboxReader,
+                            transitionTables.channelAt(slot),
+                            stateBefore,
+                            stateVector);
         }
 
         @Override
-        public boolean reads(int slot) {
-            return slot >= tables.firstChannelSlot() && reader.covers(tables.channelAt(slot));
+        public boolean readsSlot(int slot) {
+            return slot >= transitionTables.firstChannelSlot()
+                    && inboxReader.readsChannel(transitionTables.channelAt(slot));
         }
     }
 
     /// All in-flight packets of one message type.
     ///
-    /// @param copies whether equal packets are listed repeatedly
-    record AllPackets(Tables tables, InboxReader reader, boolean copies) implements ObservedPart {
+    /// @param includesCopies whether equal packets are listed repeatedly
+    record AllPackets(Tables transitionTables, InboxReader inboxReader, boolean includesCopies)
+            implements ObservedPart {
 
         @Override
-        public int view(int[] before, int[] state) {
-            return reader.inbox(state);
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            return inboxReader.inboxIdIn(stateVector);
         }
 
         @Override
-        public Object value(int element) {
-            return reader.packets(element);
+        public Object elementValue(int elementId) {
+            return inboxReader.packets(elementId);
         }
 
         @Override
-        public List<?> values(int view) {
-            return withRequestedCopies(reader.packets(view));
+        public List<?> elementValues(int valueId) {
+            return withRequestedCopies(inboxReader.packets(valueId));
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
-            return withRequestedCopies(reader.packets(state));
+        public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
+            return withRequestedCopies(inboxReader.packets(stateVector));
         }
 
         @Override
-        public void addKey(int[] state, TupleMap.Key into) {
-            reader.addKey(state, into);
+        public void appendToKey(int[] stateVector, IdSequenceCache.IdSequenceKey keyBuilder) {
+            inboxReader.appendInboxKey(stateVector, keyBuilder);
         }
 
-        private List<?> withRequestedCopies(List<Packet<?>> all) {
-            return copies || !tables.instance().setup().network().consumes()
-                    ? all
-                    : all.stream()
-                            .map(StateEquivalence.STRICT::wrap)
+        private List<?> withRequestedCopies(List<Packet<?>> allPackets) {
+            return includesCopies || !transitionTables.instance().setup().network().consumes()
+                    ? allPackets
+                    : allPackets.stream()
+                            .map(StateEquivalence.STRICT_EQUIVALENCE::wrap)
                             .distinct()
                             .map(Equivalence.Wrapper::get)
                             .toList();
         }
 
         @Override
-        public boolean ignoresChange(int slot, int[] before, int[] state) {
-            return !reads(slot)
-                    || Packets.ignoresChange(reader, tables.channelAt(slot), before, state);
+        public boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
+            return !readsSlot(slot)
+                    || ChannelPackets.ignoresChange(
+                            inboxReader,
+                            transitionTables.channelAt(slot),
+                            stateBefore,
+                            stateVector);
         }
 
         @Override
-        public boolean reads(int slot) {
-            return slot >= tables.firstChannelSlot();
+        public boolean readsSlot(int slot) {
+            return slot >= transitionTables.firstChannelSlot();
         }
     }
 
     /// The specification state that a refinement maps the protocol state to.
-    record Abstract(Abstraction abstraction) implements ObservedPart {
+    record AbstractState(AbstractionFunction abstraction) implements ObservedPart {
 
         @Override
-        public int view(int[] before, int[] state) {
-            return abstraction.idOf(state);
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            return abstraction.abstractStateId(stateVector);
         }
 
         @Override
-        public Object value(int element) {
-            return abstraction.value(element);
+        public Object elementValue(int elementId) {
+            return abstraction.abstractState(elementId);
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
-            return value(abstraction.idOf(state, decoder));
+        public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
+            return elementValue(abstraction.abstractStateId(stateVector, decoder));
         }
 
         @Override
-        public boolean reads(int slot) {
-            return abstraction.reads(slot);
+        public boolean readsSlot(int slot) {
+            return abstraction.readsSlot(slot);
         }
     }
 
     /// The shared variables, the ghost variables or the environment, as observed by a claim.
     ///
     /// @param slot the index in the state vector; negative for a constant environment
-    record Variables(Tables tables, int slot) implements ObservedPart {
+    record GlobalVariables(Tables transitionTables, int slot) implements ObservedPart {
 
         @Override
-        public int view(int[] before, int[] state) {
-            return slot < 0 ? 0 : state[slot];
+        public int valueId(int[] stateBefore, int[] stateVector) {
+            return slot < 0 ? 0 : stateVector[slot];
         }
 
         @Override
-        public Object value(int element) {
-            return slot < 0 ? tables.environment(element) : tables.value(slot, element);
+        public Object elementValue(int elementId) {
+            return slot < 0
+                    ? transitionTables.environment(elementId)
+                    : transitionTables.value(slot, elementId);
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
-            return slot < 0 ? value(0) : decoder.value(slot, state[slot]);
+        public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
+            return slot < 0 ? elementValue(0) : decoder.value(slot, stateVector[slot]);
         }
 
         @Override
-        public boolean reads(int changedSlot) {
+        public boolean readsSlot(int changedSlot) {
             return changedSlot == slot;
         }
 
         @Override
-        public List<SlotRef> slots() {
+        public List<SlotRef> underlyingSlots() {
             return slot < 0 ? List.of() : List.of(new SlotRef(slot, false));
         }
     }

@@ -20,29 +20,30 @@ import java.util.stream.IntStream;
 /// ranges over.
 public final class ObservedParts {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final Map<Component, List<ObservedPart>> partsByComponent = new HashMap<>();
-    private final Map<Class<?>, InboxReader> readers = new HashMap<>();
+    private final Map<Class<?>, InboxReader> readersByMessageType = new HashMap<>();
     private final Map<Class<?>, Map<Channel, ObservedPart>> partsByChannel = new HashMap<>();
     private final Map<Class<?>, List<ObservedPart>> partsByMessageType = new HashMap<>();
-    private int knownChannelKinds;
-    private final Function<ClaimType, Abstraction> abstractions;
-    private final Map<Component, ObservedPart> candidates = new HashMap<>();
+    private int knownChannelKindCount;
+    private final Function<ClaimType, AbstractionFunction> abstractionLookup;
+    private final Map<Component, ObservedPart> witnessSources = new HashMap<>();
 
-    /// @param abstractions returns the abstraction function of a refinement
-    public ObservedParts(Tables tables, Function<ClaimType, Abstraction> abstractions) {
-        this.tables = tables;
-        this.abstractions = abstractions;
+    /// @param abstractionLookup returns the abstraction function of a refinement
+    public ObservedParts(
+            Tables transitionTables, Function<ClaimType, AbstractionFunction> abstractionLookup) {
+        this.transitionTables = transitionTables;
+        this.abstractionLookup = abstractionLookup;
     }
 
     /// Returns the parts that a component ranges over. For packets, the list grows as
     /// channels are discovered.
-    public List<ObservedPart> of(Component component) {
-        synchronized (tables) {
+    public List<ObservedPart> partsOf(Component component) {
+        synchronized (transitionTables) {
             return switch (component) {
-                case Component.Packets(var message) -> packetParts(message);
+                case Component.Packets(var messageType) -> packetParts(messageType);
                 case Component.OfState _, Component.TheBounds _, Component.Values _ ->
-                        fixedParts(component);
+                        nonPacketParts(component);
             };
         }
     }
@@ -51,104 +52,124 @@ public final class ObservedParts {
     /// and caches them. Not for packet variables, whose range grows during the search.
     ///
     /// Does not use `computeIfAbsent`, because this method can be called recursively.
-    private List<ObservedPart> fixedParts(Component component) {
+    private List<ObservedPart> nonPacketParts(Component component) {
         var cachedParts = partsByComponent.get(component);
         if (cachedParts == null) {
-            cachedParts = createFixedParts(component);
+            cachedParts = createNonPacketParts(component);
             partsByComponent.put(component, cachedParts);
         }
         return cachedParts;
     }
 
-    private List<ObservedPart> packetParts(Class<?> message) {
-        if (knownChannelKinds != tables.kinds()) {
-            knownChannelKinds = tables.kinds();
+    private List<ObservedPart> packetParts(Class<?> messageType) {
+        if (knownChannelKindCount != transitionTables.kinds()) {
+            knownChannelKindCount = transitionTables.kinds();
             partsByMessageType.clear();
         }
-        var cachedParts = partsByMessageType.get(message);
+        var cachedParts = partsByMessageType.get(messageType);
         if (cachedParts == null) {
-            cachedParts = findPacketParts(message);
-            partsByMessageType.put(message, cachedParts);
+            cachedParts = findPacketParts(messageType);
+            partsByMessageType.put(messageType, cachedParts);
         }
         return cachedParts;
     }
 
-    private List<ObservedPart> findPacketParts(Class<?> message) {
+    private List<ObservedPart> findPacketParts(Class<?> messageType) {
         var reader =
-                readers.computeIfAbsent(
-                        message, messageType -> new InboxReader(tables, -1, messageType));
-        var partsOfChannels = partsByChannel.computeIfAbsent(message, _ -> new HashMap<>());
-        var parts = new ArrayList<ObservedPart>();
-        for (var channel : tables.channels()) {
-            if (channel.carries(message)) {
-                parts.add(
-                        partsOfChannels.computeIfAbsent(
-                                channel, c -> new ObservedPart.Packets(reader, c)));
+                readersByMessageType.computeIfAbsent(
+                        messageType,
+                        messageClass -> new InboxReader(transitionTables, -1, messageClass));
+        var packetPartByChannel = partsByChannel.computeIfAbsent(messageType, _ -> new HashMap<>());
+        var packetParts = new ArrayList<ObservedPart>();
+        for (var channel : transitionTables.channels()) {
+            if (channel.carries(messageType)) {
+                packetParts.add(
+                        packetPartByChannel.computeIfAbsent(
+                                channel,
+                                newChannel -> new ObservedPart.ChannelPackets(reader, newChannel)));
             }
         }
-        return parts;
+        return packetParts;
     }
 
-    private List<ObservedPart> createFixedParts(Component component) {
+    private List<ObservedPart> createNonPacketParts(Component component) {
         return switch (component) {
-            case Component.Hosts(var state) ->
-                    hostsOfRole(state)
-                            .<ObservedPart>mapToObj(host -> new ObservedPart.Host(tables, host))
+            case Component.Hosts(var stateType) ->
+                    hostIndicesOfRole(stateType)
+                            .<ObservedPart>mapToObj(hostIndex ->
+                                    new ObservedPart.HostState(transitionTables, hostIndex))
                             .toList();
-            case Component.AllHosts(var state) ->
-                    List.of(new CollectionPart(allHosts(state), ObservedParts::asHosts));
-            case Component.AllCopies(var message) ->
-                    List.of(new CollectionPart(allPackets(message, true), ObservedParts::asCopies));
-            case Component.AllPackets(var message) ->
+            case Component.AllHosts(var stateType) ->
                     List.of(
-                            new CollectionPart(
-                                    allPackets(message, false), ObservedParts::asPackets));
+                            new ObservedCollection(
+                                    allHostsPart(stateType), ObservedParts::asHosts));
+            case Component.AllCopies(var messageType) ->
+                    List.of(
+                            new ObservedCollection(
+                                    allPacketsPart(messageType, true), ObservedParts::asCopies));
+            case Component.AllPackets(var messageType) ->
+                    List.of(
+                            new ObservedCollection(
+                                    allPacketsPart(messageType, false), ObservedParts::asPackets));
             case Component.Abstraction(var _, var refinement) ->
-                    List.of(new ObservedPart.Abstract(abstraction(refinement)));
-            case Component.Inboxes(var message) ->
-                    IntStream.range(0, tables.hosts())
-                            .mapToObj(host -> new InboxReader(tables, host, message))
-                            .<ObservedPart>map(reader -> new ObservedPart.Inbox(tables, reader))
+                    List.of(new ObservedPart.AbstractState(abstractionOf(refinement)));
+            case Component.Inboxes(var messageType) ->
+                    IntStream.range(0, transitionTables.hosts())
+                            .mapToObj(hostIndex ->
+                                    new InboxReader(transitionTables, hostIndex, messageType))
+                            .<ObservedPart>map(
+                                    reader -> new ObservedPart.Inbox(transitionTables, reader))
                             .toList();
-            case Component.Changes(var state) ->
-                    slotsOfType(state)
-                            .<ObservedPart>mapToObj(slot -> new ChangedPart(tables, slot))
+            case Component.Changes(var stateType) ->
+                    slotsOfType(stateType)
+                            .<ObservedPart>mapToObj(
+                                    slot -> new ObservedSlotChange(transitionTables, slot))
                             .toList();
             case Component.SharedVariables _ ->
-                    List.of(new ObservedPart.Variables(tables, tables.sharedSlot()));
+                    List.of(
+                            new ObservedPart.GlobalVariables(
+                                    transitionTables, transitionTables.sharedSlot()));
             case Component.GhostVariables _ ->
-                    List.of(new ObservedPart.Variables(tables, tables.ghostSlot()));
+                    List.of(
+                            new ObservedPart.GlobalVariables(
+                                    transitionTables, transitionTables.ghostSlot()));
             case Component.TheEnvironment _ ->
                     List.of(
-                            new ObservedPart.Variables(
-                                    tables,
-                                    tables.hasEnvironment() ? tables.environmentSlot() : -1));
+                            new ObservedPart.GlobalVariables(
+                                    transitionTables,
+                                    transitionTables.hasEnvironment()
+                                            ? transitionTables.environmentSlot()
+                                            : -1));
             case Component.Packets _, Component.TheBounds _, Component.Values _ -> List.of();
         };
     }
 
     /// Returns the part that supplies the candidates for a witness.
-    public ObservedPart candidates(Component witness) {
-        synchronized (tables) {
-            return candidates.computeIfAbsent(witness, this::createCandidatePart);
+    public ObservedPart witnessSource(Component witnessComponent) {
+        synchronized (transitionTables) {
+            return witnessSources.computeIfAbsent(witnessComponent, this::createWitnessSource);
         }
     }
 
-    private ObservedPart createCandidatePart(Component witness) {
-        return switch (witness) {
-            case Component.Packets(var message) -> allPackets(message, false);
-            case Component.Hosts(var state) -> allHosts(state);
+    private ObservedPart createWitnessSource(Component witnessComponent) {
+        return switch (witnessComponent) {
+            case Component.Packets(var messageType) -> allPacketsPart(messageType, false);
+            case Component.Hosts(var stateType) -> allHostsPart(stateType);
             case Component.OfState _, Component.TheBounds _, Component.Values _ ->
                     throw new IllegalArgumentException("a witness must be a packet or a host");
         };
     }
 
-    private ObservedPart allPackets(Class<?> message, boolean copies) {
-        return new ObservedPart.AllPackets(tables, new InboxReader(tables, -1, message), copies);
+    private ObservedPart allPacketsPart(Class<?> messageType, boolean includesCopies) {
+        return new ObservedPart.AllPackets(
+                transitionTables,
+                new InboxReader(transitionTables, -1, messageType),
+                includesCopies);
     }
 
-    private ObservedPart allHosts(Class<?> state) {
-        return new AllHostsPart(tables, hostsOfRole(state).boxed().toList());
+    private ObservedPart allHostsPart(Class<?> stateType) {
+        return new ObservedRoleHosts(
+                transitionTables, hostIndicesOfRole(stateType).boxed().toList());
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -167,22 +188,24 @@ public final class ObservedParts {
     }
 
     /// Returns the abstraction function of a refinement.
-    public Abstraction abstraction(ClaimType refinement) {
-        return abstractions.apply(refinement);
+    public AbstractionFunction abstractionOf(ClaimType refinement) {
+        return abstractionLookup.apply(refinement);
     }
 
-    private IntStream hostsOfRole(Class<?> state) {
-        return IntStream.range(0, tables.hosts())
-                .filter(host -> state.isAssignableFrom(tables.instance().role(host).state()));
+    private IntStream hostIndicesOfRole(Class<?> stateType) {
+        return IntStream.range(0, transitionTables.hosts())
+                .filter(hostIndex ->
+                        stateType.isAssignableFrom(
+                                transitionTables.instance().role(hostIndex).state()));
     }
 
-    private IntStream slotsOfType(Class<?> state) {
-        var setup = tables.instance().setup();
-        if (setup.shared().stream().anyMatch(state::isInstance)) {
-            return IntStream.of(tables.sharedSlot());
+    private IntStream slotsOfType(Class<?> stateType) {
+        var setup = transitionTables.instance().setup();
+        if (setup.shared().stream().anyMatch(stateType::isInstance)) {
+            return IntStream.of(transitionTables.sharedSlot());
         }
-        return setup.ghost().filter(state::isInstance).isPresent()
-                ? IntStream.of(tables.ghostSlot())
-                : hostsOfRole(state);
+        return setup.ghost().filter(stateType::isInstance).isPresent()
+                ? IntStream.of(transitionTables.ghostSlot())
+                : hostIndicesOfRole(stateType);
     }
 }

@@ -6,13 +6,14 @@ import java.util.Optional;
 
 /// A claim with its evaluator and, if it is existential, the source of its witness
 /// candidates.
-public record PreparedClaim(ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {
+public record PreparedClaim(ClaimEvaluator evaluator, Optional<ObservedPart> witnessSource) {
 
-    public static PreparedClaim of(ClaimEvaluator evaluator, ObservedParts parts) {
-        return new PreparedClaim(evaluator, evaluator.type().witness().map(parts::candidates));
+    public static PreparedClaim of(ClaimEvaluator evaluator, ObservedParts observedParts) {
+        return new PreparedClaim(
+                evaluator, evaluator.claimType().witness().map(observedParts::witnessSource));
     }
 
-    public ClaimType type() {
-        return evaluator.type();
+    public ClaimType claimType() {
+        return evaluator.claimType();
     }
 }

@@ -9,5 +9,5 @@ import java.util.List;
 public interface RecordingList extends ObservedList {
 
     /// Returns the underlying list, without recording a read.
-    List<? extends Packet<?>> source();
+    List<? extends Packet<?>> underlyingPackets();
 }

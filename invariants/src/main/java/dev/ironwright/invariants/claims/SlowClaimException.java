@@ -7,15 +7,15 @@ public final class SlowClaimException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
 
-    private final String claim;
+    private final String claimName;
 
-    SlowClaimException(String claim) {
-        super("the time limit was exceeded while evaluating claim " + claim);
-        this.claim = claim;
+    SlowClaimException(String claimName) {
+        super("the time limit was exceeded while evaluating claim " + claimName);
+        this.claimName = claimName;
     }
 
     /// Returns the name of the claim.
-    public String claim() {
-        return claim;
+    public String claimName() {
+        return claimName;
     }
 }

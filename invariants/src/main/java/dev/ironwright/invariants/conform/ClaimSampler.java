@@ -20,37 +20,39 @@ import java.util.function.Predicate;
 final class ClaimSampler {
 
     /// The evaluator is replaced after this many states, because its tables only grow.
-    private static final int STATES_PER_EVALUATOR = 2000;
+    private static final int MAX_STATES_PER_EVALUATOR = 2000;
 
     private final Duration timeout;
     private final long startNanos = System.nanoTime();
-    private Instance instance;
-    private StateClaims claims;
-    private int knownClients;
+    private Instance modelInstance;
+    private StateClaims claimEvaluator;
+    private int knownClientCount;
     private boolean hadEvictedPackets;
     private long evaluationNanos;
-    private long checkedStates;
-    private final Set<String> slowClaims = new TreeSet<>();
+    private long checkedStateCount;
+    private final Set<String> timedOutClaimNames = new TreeSet<>();
 
     /// @param timeout the time limit for evaluating all claims in one state
-    ClaimSampler(Instance instance, Duration timeout) {
+    ClaimSampler(Instance modelInstance, Duration timeout) {
         this.timeout = timeout;
-        this.instance = instance;
-        claims = new StateClaims(instance);
+        this.modelInstance = modelInstance;
+        claimEvaluator = new StateClaims(modelInstance);
     }
 
-    boolean isDue() {
+    boolean isSampleDue() {
         return 2 * evaluationNanos <= System.nanoTime() - startNanos;
     }
 
     /// Returns the number of states in which the claims were checked.
-    long checkedStates() {
-        return checkedStates;
+    long checkedStateCount() {
+        return checkedStateCount;
     }
 
     /// Returns the number of state invariants to check.
-    long claims() {
-        return instance.model().claims().stream().filter(ClaimSampler::isStateInvariant).count();
+    long invariantCount() {
+        return modelInstance.model().claims().stream()
+                .filter(ClaimSampler::isStateInvariant)
+                .count();
     }
 
     /// Returns whether a claim must hold in every state.
@@ -61,44 +63,45 @@ final class ClaimSampler {
     /// Checks all claims that have not timed out before.
     ///
     /// @throws SlowClaimException if a claim times out; it is skipped from then on
-    Optional<StateClaims.Violation> check(SystemState state, KnownHosts knownHosts) {
-        long start = System.nanoTime();
-        boolean hasEvictedPackets = state.forgets();
+    Optional<StateClaims.Violation> checkClaims(ReplayedSystemState state, KnownHosts knownHosts) {
+        long checkStartNanos = System.nanoTime();
+        boolean hasEvictedPackets = state.hasEvictedPacket();
         boolean instanceChanged =
-                knownHosts.others().size() != knownClients
+                knownHosts.clientStates().size() != knownClientCount
                         || hasEvictedPackets != hadEvictedPackets;
         if (instanceChanged) {
-            knownClients = knownHosts.others().size();
+            knownClientCount = knownHosts.clientStates().size();
             hadEvictedPackets = hasEvictedPackets;
-            instance =
+            modelInstance =
                     hasEvictedPackets
-                            ? withoutNetworkClaims(knownHosts.whole())
-                            : knownHosts.whole();
+                            ? withoutNetworkClaims(knownHosts.instanceWithClients())
+                            : knownHosts.instanceWithClients();
         }
-        if (instanceChanged || checkedStates % STATES_PER_EVALUATOR == STATES_PER_EVALUATOR - 1) {
-            claims = evaluatorWithoutSlowClaims();
+        if (instanceChanged
+                || checkedStateCount % MAX_STATES_PER_EVALUATOR == MAX_STATES_PER_EVALUATOR - 1) {
+            claimEvaluator = evaluatorWithoutSlowClaims();
         }
         try {
-            var violation = claims.violation(state.value(knownHosts), timeout);
-            checkedStates++;
+            var violation = claimEvaluator.violation(state.toGlobalState(knownHosts), timeout);
+            checkedStateCount++;
             return violation;
         } catch (SlowClaimException e) {
-            slowClaims.add(e.claim());
-            claims = evaluatorWithoutSlowClaims();
+            timedOutClaimNames.add(e.claimName());
+            claimEvaluator = evaluatorWithoutSlowClaims();
             throw e;
         } finally {
-            evaluationNanos += System.nanoTime() - start;
+            evaluationNanos += System.nanoTime() - checkStartNanos;
         }
     }
 
     private StateClaims evaluatorWithoutSlowClaims() {
         return new StateClaims(
-                restrictClaims(instance, claim -> !slowClaims.contains(claim.name())));
+                restrictClaims(modelInstance, claim -> !timedOutClaimNames.contains(claim.name())));
     }
 
     /// Returns the names of the claims that timed out and are no longer checked.
-    List<String> slow() {
-        return List.copyOf(slowClaims);
+    List<String> timedOutClaimNames() {
+        return List.copyOf(timedOutClaimNames);
     }
 
     /// Returns the model instance without the claims that read the network. Such claims become
@@ -107,10 +110,11 @@ final class ClaimSampler {
         return restrictClaims(fullInstance, claim -> !readsPackets(claim));
     }
 
-    private static Instance restrictClaims(Instance fullInstance, Predicate<ClaimType> claims) {
+    private static Instance restrictClaims(
+            Instance fullInstance, Predicate<ClaimType> claimFilter) {
         return fullInstance.claiming(
                 fullInstance.model().claims().stream()
-                        .filter(claims)
+                        .filter(claimFilter)
                         .map(ClaimType::name)
                         .toList());
     }

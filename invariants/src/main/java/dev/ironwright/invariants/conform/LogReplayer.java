@@ -4,9 +4,9 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.claims.SlowClaimException;
-import dev.ironwright.invariants.conform.ConformanceResult.Extent;
+import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
@@ -37,19 +37,19 @@ import java.util.stream.Stream;
 /// steps, the earliest timestamp goes first.
 public final class LogReplayer {
 
-    private final Instance instance;
-    private final Memory memoryLimits;
-    private final StepReader reader;
+    private final Instance modelInstance;
+    private final MemoryLimits memoryLimits;
+    private final LoggedStepMatcher stepReader;
     private KnownHosts knownHosts;
-    private final List<HostLog> logs = new ArrayList<>();
-    private final Map<HostId, ClientDeliveries> deliveries = new HashMap<>();
-    private final SystemState currentState;
-    private final SystemState oldestState;
+    private final List<HostLog> hostLogs = new ArrayList<>();
+    private final Map<HostId, ClientDeliveryChecker> deliveryCheckersByHost = new HashMap<>();
+    private final ReplayedSystemState currentState;
+    private final ReplayedSystemState oldestRetainedState;
     private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
     private final ClaimSampler claimSampler;
     private final boolean readsInboxes;
-    private long steps;
-    private boolean caughtUp;
+    private long replayedStepCount;
+    private boolean hasCaughtUp;
 
     /// The location of the last replayed step if the claims have not been checked since,
     /// otherwise empty.
@@ -57,62 +57,73 @@ public final class LogReplayer {
 
     /// Limits on the history that a conformance check retains.
     ///
-    /// @param steps the number of recent steps kept for traces
-    /// @param packets the number of in-flight packets kept. Once one is evicted, receives
+    /// @param maxSteps the number of recent steps kept for traces
+    /// @param maxPackets the number of in-flight packets kept. Once one is evicted, receives
     ///   without a send go undetected, and claims over all packets are skipped.
-    public record Memory(int steps, int packets) {
+    public record MemoryLimits(int maxSteps, int maxPackets) {
 
         /// Retains all packets, and as many steps as a trace may have.
-        static final Memory WHOLE = new Memory(1000, Integer.MAX_VALUE);
+        static final MemoryLimits KEEP_ALL_PACKETS = new MemoryLimits(1000, Integer.MAX_VALUE);
     }
 
-    /// @param instance the model instance, with the claims to check
-    /// @param files the logs, each positioned at its host's initial state
+    /// @param modelInstance the model instance, with the claims to check
+    /// @param logFiles the logs, each positioned at its host's initial state
     /// @throws UnreadableLogException if the logs do not belong to this model
-    LogReplayer(Instance instance, List<StepFile> files, Memory memoryLimits) throws IOException {
-        this.instance = instance;
+    LogReplayer(Instance modelInstance, List<StepLogFile> logFiles, MemoryLimits memoryLimits)
+            throws IOException {
+        this.modelInstance = modelInstance;
         this.memoryLimits = memoryLimits;
-        knownHosts = new KnownHosts(instance);
-        reader = new StepReader(instance);
-        claimSampler = new ClaimSampler(instance, Duration.ofSeconds(1));
+        knownHosts = new KnownHosts(modelInstance);
+        stepReader = new LoggedStepMatcher(modelInstance);
+        claimSampler = new ClaimSampler(modelInstance, Duration.ofSeconds(1));
         readsInboxes =
-                instance.actions().stream().anyMatch(each -> each.action() instanceof ReadInbox);
-        var states = new ArrayList<Object>();
-        for (int host = 0; host < instance.hosts().size(); host++) {
-            states.add(initialOutcomes(instance, host).getFirst().next());
+                modelInstance.actions().stream()
+                        .anyMatch(actionInstance -> actionInstance.action() instanceof ReadInbox);
+        var initialHostStates = new ArrayList<Object>();
+        for (int hostIndex = 0; hostIndex < modelInstance.hosts().size(); hostIndex++) {
+            initialHostStates.add(initialOutcomes(modelInstance, hostIndex).getFirst().next());
         }
-        currentState = new SystemState(instance, memoryLimits.packets, states, environment());
-        oldestState = currentState.copy();
-        for (var file : files) {
+        currentState =
+                new ReplayedSystemState(
+                        modelInstance,
+                        memoryLimits.maxPackets,
+                        initialHostStates,
+                        initialEnvironment());
+        oldestRetainedState = currentState.copy();
+        for (var logFile : logFiles) {
             try {
-                addLog(file);
+                addLog(logFile);
             } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-                throw unreadableLogError(file.location(), e);
+                throw unreadableLogError(logFile.currentLocation(), e);
             }
         }
-        for (int host = 0; host < instance.hosts().size(); host++) {
-            if (!hasLog(instance.hosts().get(host))) {
-                initializeHost(host, initialOutcomes(instance, host).getFirst());
+        for (int hostIndex = 0; hostIndex < modelInstance.hosts().size(); hostIndex++) {
+            if (!hasLog(modelInstance.hosts().get(hostIndex))) {
+                initializeHost(hostIndex, initialOutcomes(modelInstance, hostIndex).getFirst());
             }
         }
-        logs.sort((one, other) -> Integer.compare(one.host, other.host));
+        hostLogs.sort(
+                (firstLog, secondLog) -> Integer.compare(firstLog.hostIndex, secondLog.hostIndex));
     }
 
-    private Optional<Environment> environment() {
-        return instance.setup().faults().happen()
-                ? new Stepper(instance).initial().getFirst().environment()
+    private Optional<Environment> initialEnvironment() {
+        return modelInstance.setup().faults().happen()
+                ? new SuccessorGenerator(modelInstance).initialStates().getFirst().environment()
                 : Optional.empty();
     }
 
     /// Returns the initial states of a host, with the packets that it sends initially.
-    static List<? extends Outcome.Move<?>> initialOutcomes(Instance instance, int host) {
-        return switch (instance.role(host).start().apply(instance.local(host))) {
+    static List<? extends Outcome.Move<?>> initialOutcomes(Instance modelInstance, int hostIndex) {
+        return switch (modelInstance
+                .role(hostIndex)
+                .start()
+                .apply(modelInstance.local(hostIndex))) {
             case Outcome.Move<?> move -> List.of(move);
-            case Outcome.OneOf<?>(var moves) -> moves;
+            case Outcome.OneOf<?>(var alternatives) -> alternatives;
             case Outcome.Skip<?> _, Outcome.Stay<?> _ ->
                     throw new UnreadableLogException(
                             "the model defines no initial state for host "
-                                    + instance.hosts().get(host));
+                                    + modelInstance.hosts().get(hostIndex));
         };
     }
 
@@ -121,18 +132,20 @@ public final class LogReplayer {
     /// @param maxLines the maximum number of lines to replay
     /// @return the first difference or violation, after which the replay cannot continue
     /// @throws UnreadableLogException if a line does not match the model
-    public Optional<ConformanceResult> follow(long maxLines) throws IOException {
+    public Optional<ConformanceResult> replayAvailableLines(long maxLines) throws IOException {
         readNewLines();
-        for (long line = 0; line < maxLines; line++) {
-            var log = nextReplayableLog();
-            caughtUp = log == null;
-            if (log == null) {
+        for (long replayedLineCount = 0; replayedLineCount < maxLines; replayedLineCount++) {
+            var hostLog = nextReplayableLog();
+            hasCaughtUp = hostLog == null;
+            if (hostLog == null) {
                 var failure = reportUnsentPacket();
-                boolean shouldCheck =
-                        failure.isEmpty() && !uncheckedLocation.isEmpty() && claimSampler.isDue();
-                return shouldCheck ? checkClaims() : failure;
+                boolean shouldCheckClaims =
+                        failure.isEmpty()
+                                && !uncheckedLocation.isEmpty()
+                                && claimSampler.isSampleDue();
+                return shouldCheckClaims ? checkClaims() : failure;
             }
-            var failure = follow(log);
+            var failure = replayCurrentLine(hostLog);
             if (failure.isPresent()) {
                 return failure;
             }
@@ -141,138 +154,147 @@ public final class LogReplayer {
     }
 
     /// Replays all logs to their ends, or to the first difference.
-    ConformanceResult follow() throws IOException {
-        var failure = follow(Long.MAX_VALUE);
+    ConformanceResult replayToEnd() throws IOException {
+        var failure = replayAvailableLines(Long.MAX_VALUE);
         while (failure.isEmpty() && !uncheckedLocation.isEmpty()) {
             failure = checkClaims();
         }
-        if (failure.isEmpty() && steps == 0) {
+        if (failure.isEmpty() && replayedStepCount == 0) {
             throw new UnreadableLogException(
                     "the logs contain no steps, so nothing was checked. Run the hosts until they"
                             + " take a step.");
         }
-        return failure.orElseGet(() -> new ConformanceResult.Agrees(extent()));
+        return failure.orElseGet(() -> new ConformanceResult.Conforms(coverage()));
     }
 
-    private Optional<ConformanceResult> follow(HostLog log) throws IOException {
-        var line = Objects.requireNonNull(log.file.line());
-        var location = log.file.location();
+    private Optional<ConformanceResult> replayCurrentLine(HostLog hostLog) throws IOException {
+        var line = Objects.requireNonNull(hostLog.logFile.currentLine());
+        var logLocation = hostLog.logFile.currentLocation();
         try {
-            replayLine(log, line);
-        } catch (DifferenceException e) {
+            replayLine(hostLog, line);
+        } catch (StepMismatchException e) {
             return Optional.of(
-                    new ConformanceResult.Differs(
-                            extent(),
-                            location,
+                    new ConformanceResult.StepMismatch(
+                            coverage(),
+                            logLocation,
                             String.valueOf(e.getMessage()),
-                            stepsEndingInRejected(log, e)));
+                            stepsWithRejectedStep(hostLog, e)));
         } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-            throw unreadableLogError(location, e);
+            throw unreadableLogError(logLocation, e);
         }
-        log.file.advance();
+        hostLog.logFile.advanceToNextLine();
         if (line.has("action")) {
-            uncheckedLocation = location;
+            uncheckedLocation = logLocation;
         }
-        return line.has("action") && claimSampler.isDue() ? checkClaims() : Optional.empty();
+        return line.has("action") && claimSampler.isSampleDue() ? checkClaims() : Optional.empty();
     }
 
     private static UnreadableLogException unreadableLogError(
-            String location, RuntimeException cause) {
+            String logLocation, RuntimeException cause) {
         return new UnreadableLogException(
-                location + ": the log entry does not match the model: " + cause.getMessage());
+                logLocation + ": the log entry does not match the model: " + cause.getMessage());
     }
 
     /// Returns the coverage of the replay so far.
-    public Extent extent() {
-        return new Extent(logs.size(), steps, claimSampler.checkedStates(), claimSampler.slow());
+    public CheckCoverage coverage() {
+        return new CheckCoverage(
+                hostLogs.size(),
+                replayedStepCount,
+                claimSampler.checkedStateCount(),
+                claimSampler.timedOutClaimNames());
     }
 
     /// Returns the number of claims that are checked.
-    public long claims() {
-        return claimSampler.claims();
+    public long invariantCount() {
+        return claimSampler.invariantCount();
     }
 
     /// Returns the timestamp of the last replayed step in milliseconds since the epoch, or 0
     /// if there is none.
-    public long time() {
-        var last = recentSteps.peekLast();
-        return last == null ? 0 : last.time();
+    public long lastStepTimeMillis() {
+        var lastStep = recentSteps.peekLast();
+        return lastStep == null ? 0 : lastStep.timestampMillis();
     }
 
     /// Returns whether the replay has caught up with the logs.
-    public boolean isLevel() {
-        return caughtUp;
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
     }
 
     /// Returns whether a packet has been evicted because of the memory limit.
-    public boolean forgets() {
-        return currentState.forgets();
+    public boolean hasEvictedPackets() {
+        return currentState.hasEvictedPacket();
     }
 
     /// Returns an immutable snapshot of the most recent steps.
-    public RecentSteps recent() {
-        return recent(Optional.empty());
+    public RecentSteps recentSteps() {
+        return recentSteps(Optional.empty());
     }
 
-    private RecentSteps recent(Optional<ReplayedStep> rejectedStep) {
+    private RecentSteps recentSteps(Optional<ReplayedStep> rejectedStep) {
         var retainedSteps = new ArrayList<>(recentSteps);
         rejectedStep.ifPresent(retainedSteps::add);
-        var loggedHosts = logs.stream().map(log -> log.host).collect(toImmutableSet());
+        var loggedHostIndices =
+                hostLogs.stream().map(hostLog -> hostLog.hostIndex).collect(toImmutableSet());
         return new RecentSteps(
                 knownHosts,
-                loggedHosts,
-                oldestState.copy(),
+                loggedHostIndices,
+                oldestRetainedState.copy(),
                 retainedSteps,
-                steps - recentSteps.size());
+                replayedStepCount - recentSteps.size());
     }
 
-    private void addLog(StepFile file) throws IOException {
-        var line = file.line();
+    private void addLog(StepLogFile logFile) throws IOException {
+        var line = logFile.currentLine();
         if (line == null || !line.has("state")) {
             throw new UnreadableLogException(
-                    file.location()
+                    logFile.currentLocation()
                             + ": the log does not begin with the host's initial state. Use the"
                             + " complete log file.");
         }
-        var name = LoggedValues.host(line.get("host").getAsString());
-        int host = instance.indexOf(name);
-        if (host < 0) {
+        var hostId = LoggedValueDecoder.parseHostId(line.get("host").getAsString());
+        int hostIndex = modelInstance.indexOf(hostId);
+        if (hostIndex < 0) {
             throw new UnreadableLogException(
                     ("%s: the logged host %s is not among the model's hosts %s. Check"
                                     + " the model and its bounds.")
-                            .formatted(file.location(), name, instance.hosts()));
+                            .formatted(logFile.currentLocation(), hostId, modelInstance.hosts()));
         }
-        var start =
-                initialOutcomes(instance, host).stream()
-                        .filter(move -> reader.matchesLoggedState(name, move.next(), line))
+        var initialOutcome =
+                initialOutcomes(modelInstance, hostIndex).stream()
+                        .filter(candidateOutcome ->
+                                stepReader.matchesLoggedState(
+                                        hostId, candidateOutcome.next(), line))
                         .findFirst()
                         .orElseThrow(() ->
                                 new UnreadableLogException(
                                         ("%s: the logged initial state %s differs from the model's,"
                                                         + " %s. Check the model and its bounds.")
                                                 .formatted(
-                                                        file.location(),
+                                                        logFile.currentLocation(),
                                                         line.get("state"),
-                                                        initialOutcomes(instance, host)
+                                                        initialOutcomes(modelInstance, hostIndex)
                                                                 .getFirst()
                                                                 .next())));
-        initializeHost(host, start);
-        var log = new HostLog(host, name, file);
-        log.restartStates.add(start.next());
-        logs.add(log);
-        file.advance();
+        initializeHost(hostIndex, initialOutcome);
+        var hostLog = new HostLog(hostIndex, hostId, logFile);
+        hostLog.restartStates.add(initialOutcome.next());
+        hostLogs.add(hostLog);
+        logFile.advanceToNextLine();
     }
 
-    private void initializeHost(int host, Outcome.Move<?> start) {
-        var self = instance.hosts().get(host);
-        for (var state : List.of(currentState, oldestState)) {
-            state.put(host, start.next());
-            start.sent().forEach(s -> state.send(new Packet<>(self, s.to(), s.message())));
+    private void initializeHost(int hostIndex, Outcome.Move<?> initialOutcome) {
+        var hostId = modelInstance.hosts().get(hostIndex);
+        for (var state : List.of(currentState, oldestRetainedState)) {
+            state.setHostState(hostIndex, initialOutcome.next());
+            initialOutcome
+                    .sent()
+                    .forEach(send -> state.send(new Packet<>(hostId, send.to(), send.message())));
         }
     }
 
-    private boolean hasLog(HostId host) {
-        return logs.stream().anyMatch(log -> log.name.equals(host));
+    private boolean hasLog(HostId hostId) {
+        return hostLogs.stream().anyMatch(hostLog -> hostLog.hostId.equals(hostId));
     }
 
     /// Returns the host log to replay next, or null if no log can proceed. Reads lines that
@@ -283,39 +305,39 @@ public final class LogReplayer {
         while (earliestLog == null && readNewLines()) {
             earliestLog = earliestReplayableLog();
         }
-        return earliestLog == null && currentState.forgets()
+        return earliestLog == null && currentState.hasEvictedPacket()
                 ? logsWithPendingLine().findFirst().orElse(null)
                 : earliestLog;
     }
 
     /// Polls each exhausted log for a newly written line. Returns true if any log has one.
     private boolean readNewLines() throws IOException {
-        boolean foundLine = false;
-        for (var log : logs) {
-            if (log.file.line() == null) {
-                log.file.advance();
-                foundLine |= log.file.line() != null;
+        boolean hasNewLine = false;
+        for (var hostLog : hostLogs) {
+            if (hostLog.logFile.currentLine() == null) {
+                hostLog.logFile.advanceToNextLine();
+                hasNewLine |= hostLog.logFile.currentLine() != null;
             }
         }
-        return foundLine;
+        return hasNewLine;
     }
 
     private Stream<HostLog> logsWithPendingLine() {
-        return logs.stream().filter(log -> log.file.line() != null);
+        return hostLogs.stream().filter(hostLog -> hostLog.logFile.currentLine() != null);
     }
 
     /// Among the host logs whose current line can be replayed now, returns the one with the
     /// earliest timestamp, or null if there is none. Does not read from the files.
     private @Nullable HostLog earliestReplayableLog() {
         HostLog earliestLog = null;
-        long time = 0;
-        for (var log : logs) {
-            var line = log.file.line();
-            if (line != null && isReplayable(log, line)) {
-                long logTime = log.time();
-                if (earliestLog == null || logTime < time) {
-                    earliestLog = log;
-                    time = logTime;
+        long earliestTimeMillis = 0;
+        for (var hostLog : hostLogs) {
+            var line = hostLog.logFile.currentLine();
+            if (line != null && isReplayable(hostLog, line)) {
+                long logTimeMillis = hostLog.timestampMillis();
+                if (earliestLog == null || logTimeMillis < earliestTimeMillis) {
+                    earliestLog = hostLog;
+                    earliestTimeMillis = logTimeMillis;
                 }
             }
         }
@@ -324,104 +346,116 @@ public final class LogReplayer {
 
     /// Returns true if a log line can be replayed now. A line that receives a packet must wait
     /// until the send has been replayed, unless the sender writes no log.
-    private boolean isReplayable(HostLog log, JsonObject line) {
+    private boolean isReplayable(HostLog hostLog, JsonObject line) {
         var packetJson = line.has("received") ? line.get("received") : line.get("kept");
         if (packetJson == null) {
-            log.received = null;
+            hostLog.receivedPacket = null;
             return true;
         }
-        if (log.received == null) {
-            log.received = reader.packet(log.name, packetJson.getAsJsonObject());
+        if (hostLog.receivedPacket == null) {
+            hostLog.receivedPacket =
+                    stepReader.decodeReceivedPacket(hostLog.hostId, packetJson.getAsJsonObject());
         }
-        var packet = log.received;
-        return currentState.holds(packet) || !hasLog(packet.source());
+        var packet = hostLog.receivedPacket;
+        return currentState.isInFlight(packet) || !hasLog(packet.source());
     }
 
     /// Reports a receive of a packet that was never sent, if any log is blocked on one. Only
     /// the earliest blocked line is reported, because it may be the cause of the others.
     private Optional<ConformanceResult> reportUnsentPacket() {
         return logsWithPendingLine()
-                .min(Comparator.comparingLong(HostLog::time))
-                .map(log ->
-                        new ConformanceResult.Differs(
-                                extent(),
-                                log.file.location(),
-                                "a packet was received but never sent: " + log.received,
-                                recent()));
+                .min(Comparator.comparingLong(HostLog::timestampMillis))
+                .map(hostLog ->
+                        new ConformanceResult.StepMismatch(
+                                coverage(),
+                                hostLog.logFile.currentLocation(),
+                                "a packet was received but never sent: " + hostLog.receivedPacket,
+                                recentSteps()));
     }
 
-    private void replayLine(HostLog log, JsonObject line) throws DifferenceException {
-        var clientDeliveries =
-                deliveries.computeIfAbsent(
-                        log.name,
-                        _ -> new ClientDeliveries(instance.setup(), memoryLimits.packets));
+    private void replayLine(HostLog hostLog, JsonObject line) throws StepMismatchException {
+        var deliveryChecker =
+                deliveryCheckersByHost.computeIfAbsent(
+                        hostLog.hostId,
+                        _ ->
+                                new ClientDeliveryChecker(
+                                        modelInstance.setup(), memoryLimits.maxPackets));
         if (line.has("state")) {
-            clientDeliveries.restart();
-            replayRestart(log, line);
+            deliveryChecker.recordRestart();
+            replayRestart(hostLog, line);
             return;
         }
-        var received = Optional.<Packet<?>>ofNullable(log.received);
-        log.received = null;
-        if (received.isPresent() && !hasLog(received.get().source())) {
-            clientDeliveries.receive(
-                    received.get(), line.has("delivery") ? line.get("delivery").getAsLong() : 0);
+        var receivedPacket = Optional.<Packet<?>>ofNullable(hostLog.receivedPacket);
+        hostLog.receivedPacket = null;
+        if (receivedPacket.isPresent() && !hasLog(receivedPacket.get().source())) {
+            deliveryChecker.checkDelivery(
+                    receivedPacket.get(),
+                    line.has("delivery") ? line.get("delivery").getAsLong() : 0);
         }
-        received.ifPresent(packet -> deliver(log, packet));
+        receivedPacket.ifPresent(packet -> deliverPacket(hostLog, packet));
         if (line.has("kept")) {
             return;
         }
-        var state = currentState.state(log.host);
-        var loggedStep = reader.step(log.host, state, line, received, log.inbox);
+        var hostState = currentState.hostState(hostLog.hostIndex);
+        var loggedStep =
+                stepReader.matchStep(
+                        hostLog.hostIndex, hostState, line, receivedPacket, hostLog.inbox);
         loggedStep.step().sent().forEach(packet -> registerHost(packet.destination()));
-        retainRecentStep(recentStep(log, loggedStep));
-        currentState.take(log.host, loggedStep.step(), loggedStep.next());
+        retainRecentStep(toReplayedStep(hostLog, loggedStep));
+        currentState.applyStep(hostLog.hostIndex, loggedStep.step(), loggedStep.nextHostState());
         if (!loggedStep.step().sent().isEmpty()) {
-            log.restartStates.clear();
-            clientDeliveries.sent();
+            hostLog.restartStates.clear();
+            deliveryChecker.recordSend();
         }
-        log.restartStates.add(loggedStep.next());
-        steps++;
+        hostLog.restartStates.add(loggedStep.nextHostState());
+        replayedStepCount++;
     }
 
-    private void deliver(HostLog log, Packet<?> packet) {
+    private void deliverPacket(HostLog hostLog, Packet<?> packet) {
         registerHost(packet.source());
-        if (!currentState.holds(packet)) {
+        if (!currentState.isInFlight(packet)) {
             currentState.send(packet);
         }
         if (readsInboxes) {
-            log.inbox.add(packet);
+            hostLog.inbox.add(packet);
         }
     }
 
-    private void registerHost(HostId host) {
-        if (!knownHosts.knows(host)) {
-            knownHosts = knownHosts.with(host);
+    private void registerHost(HostId hostId) {
+        if (!knownHosts.contains(hostId)) {
+            knownHosts = knownHosts.withClient(hostId);
         }
     }
 
-    private void replayRestart(HostLog log, JsonObject line) throws DifferenceException {
-        var state =
-                log.restartStates.reversed().stream()
-                        .filter(each -> reader.matchesLoggedState(log.name, each, line))
+    private void replayRestart(HostLog hostLog, JsonObject line) throws StepMismatchException {
+        var matchingState =
+                hostLog.restartStates.reversed().stream()
+                        .filter(restartState ->
+                                stepReader.matchesLoggedState(hostLog.hostId, restartState, line))
                         .findFirst();
-        if (state.isEmpty()) {
-            throw new DifferenceException(
+        if (matchingState.isEmpty()) {
+            throw new StepMismatchException(
                     ("the host restarted in a different state; its state before the"
                                     + " restart was %s")
-                            .formatted(currentState.state(log.host)),
+                            .formatted(currentState.hostState(hostLog.hostIndex)),
                     Optional.empty());
         }
-        currentState.put(log.host, state.get());
+        currentState.setHostState(hostLog.hostIndex, matchingState.get());
     }
 
-    private static ReplayedStep recentStep(HostLog log, DifferenceException.LoggedStep loggedStep) {
-        return new ReplayedStep(log.host, loggedStep.step(), loggedStep.next(), log.time());
+    private static ReplayedStep toReplayedStep(
+            HostLog hostLog, StepMismatchException.LoggedStep loggedStep) {
+        return new ReplayedStep(
+                hostLog.hostIndex,
+                loggedStep.step(),
+                loggedStep.nextHostState(),
+                hostLog.timestampMillis());
     }
 
     private void retainRecentStep(ReplayedStep step) {
         recentSteps.add(step);
-        if (recentSteps.size() > memoryLimits.steps) {
-            oldestState.take(recentSteps.remove());
+        if (recentSteps.size() > memoryLimits.maxSteps) {
+            oldestRetainedState.applyStep(recentSteps.remove());
         }
     }
 
@@ -429,20 +463,20 @@ public final class LogReplayer {
     /// as unchecked.
     private Optional<ConformanceResult> checkClaims() {
         try {
-            var violation = claimSampler.check(currentState, knownHosts);
-            var location = uncheckedLocation;
+            var violation = claimSampler.checkClaims(currentState, knownHosts);
+            var logLocation = uncheckedLocation;
             uncheckedLocation = "";
-            return violation.map(
-                    it -> new ConformanceResult.Violated(extent(), location, it, recent()));
+            return violation.map(it ->
+                    new ConformanceResult.ClaimViolated(
+                            coverage(), logLocation, it, recentSteps()));
         } catch (SlowClaimException _) {
             return Optional.empty();
         }
     }
 
     /// Returns the recent steps, followed by the step that the model rejected.
-    private RecentSteps stepsEndingInRejected(
-            HostLog log, DifferenceException differenceException) {
-        return recent(
-                differenceException.loggedStep().map(loggedStep -> recentStep(log, loggedStep)));
+    private RecentSteps stepsWithRejectedStep(HostLog hostLog, StepMismatchException mismatch) {
+        return recentSteps(
+                mismatch.loggedStep().map(loggedStep -> toReplayedStep(hostLog, loggedStep)));
     }
 }

@@ -21,35 +21,36 @@ import java.util.Set;
 public final class RecentSteps {
 
     private final KnownHosts knownHosts;
-    private final Set<Integer> loggedHosts;
-    private final SystemState initialState;
+    private final Set<Integer> loggedHostIndices;
+    private final ReplayedSystemState initialState;
     private final List<ReplayedStep> steps;
-    private final long earlierSteps;
+    private final long omittedStepCount;
 
     /// A replayed step of a host, and the host's state after it.
     ///
-    /// @param time the host's timestamp, in milliseconds since the epoch
-    record ReplayedStep(int host, Step.Taken step, Object next, long time) {}
+    /// @param timestampMillis the host's timestamp, in milliseconds since the epoch
+    record ReplayedStep(
+            int hostIndex, Step.Taken step, Object nextHostState, long timestampMillis) {}
 
-    /// @param loggedHosts the indices of the hosts that write a log
+    /// @param loggedHostIndices the indices of the hosts that write a log
     /// @param initialState the state before the first step, which must not be modified afterwards
-    /// @param earlierSteps the number of earlier steps that are not included
+    /// @param omittedStepCount the number of earlier steps that are not included
     RecentSteps(
             KnownHosts knownHosts,
-            Set<Integer> loggedHosts,
-            SystemState initialState,
+            Set<Integer> loggedHostIndices,
+            ReplayedSystemState initialState,
             List<ReplayedStep> steps,
-            long earlierSteps) {
+            long omittedStepCount) {
         this.knownHosts = knownHosts;
-        this.loggedHosts = ImmutableSet.copyOf(loggedHosts);
+        this.loggedHostIndices = ImmutableSet.copyOf(loggedHostIndices);
         this.initialState = initialState;
         this.steps = List.copyOf(steps);
-        this.earlierSteps = earlierSteps;
+        this.omittedStepCount = omittedStepCount;
     }
 
     /// Returns the model instance, extended with the external clients.
-    public Instance instance() {
-        return knownHosts.whole();
+    public Instance instanceWithClients() {
+        return knownHosts.instanceWithClients();
     }
 
     public int size() {
@@ -57,22 +58,22 @@ public final class RecentSteps {
     }
 
     /// Returns the number of earlier steps that are not included.
-    public long leftOut() {
-        return earlierSteps;
+    public long omittedStepCount() {
+        return omittedStepCount;
     }
 
     /// Returns the timestamp of a step, in milliseconds since the epoch.
     ///
-    /// @param step the one-based position of the step
-    public long time(int step) {
-        return steps.get(step - 1).time;
+    /// @param stepNumber the one-based position of the step
+    public long timestampMillis(int stepNumber) {
+        return steps.get(stepNumber - 1).timestampMillis;
     }
 
     /// Returns a step.
     ///
-    /// @param step the one-based position of the step
-    public Step.Taken step(int step) {
-        return steps.get(step - 1).step;
+    /// @param stepNumber the one-based position of the step
+    public Step.Taken step(int stepNumber) {
+        return steps.get(stepNumber - 1).step;
     }
 
     /// Returns a trace of selected steps, which is cheap enough to draw often. Its states
@@ -80,64 +81,67 @@ public final class RecentSteps {
     /// the steps receive but do not send.
     ///
     /// @param stepNumbers the numbers of the steps, from 1, in order
-    public Trace outline(List<Integer> stepNumbers) {
-        var states = new ArrayList<>(initialState.states());
-        var first = state(states, receivedButNotSent(stepNumbers));
+    public Trace outlineTrace(List<Integer> stepNumbers) {
+        var hostStates = new ArrayList<>(initialState.hostStates());
+        var firstState = toGlobalState(hostStates, packetsReceivedButNotSent(stepNumbers));
         var transitions = new ArrayList<Transition>();
-        int appliedSteps = 0;
-        for (int number : stepNumbers) {
-            steps.subList(appliedSteps, number).forEach(each -> states.set(each.host, each.next));
-            appliedSteps = number;
-            transitions.add(new Transition(step(number), state(states, List.of())));
+        int appliedStepCount = 0;
+        for (int stepNumber : stepNumbers) {
+            steps.subList(appliedStepCount, stepNumber)
+                    .forEach(replayedStep ->
+                            hostStates.set(replayedStep.hostIndex, replayedStep.nextHostState));
+            appliedStepCount = stepNumber;
+            transitions.add(new Transition(step(stepNumber), toGlobalState(hostStates, List.of())));
         }
-        return new Trace(first, transitions);
+        return new Trace(firstState, transitions);
     }
 
-    private GlobalState state(List<Object> states, List<Packet<?>> network) {
-        var hosts = knownHosts.instance().hosts();
+    private GlobalState toGlobalState(List<Object> hostStates, List<Packet<?>> packetsInFlight) {
+        var hosts = knownHosts.modelInstance().hosts();
         return new GlobalState(
-                loggedHosts.stream()
-                        .<At<?>>map(host -> new At<>(hosts.get(host), states.get(host)))
+                loggedHostIndices.stream()
+                        .<At<?>>map(hostIndex ->
+                                new At<>(hosts.get(hostIndex), hostStates.get(hostIndex)))
                         .toList(),
-                network,
+                packetsInFlight,
                 Optional.empty(),
                 Optional.empty());
     }
 
     /// Returns the packets that the given steps receive but do not send.
-    private List<Packet<?>> receivedButNotSent(List<Integer> stepNumbers) {
-        var sent = HashMultiset.<Packet<?>>create();
+    private List<Packet<?>> packetsReceivedButNotSent(List<Integer> stepNumbers) {
+        var sentPackets = HashMultiset.<Packet<?>>create();
         var unsentPackets = new ArrayList<Packet<?>>();
-        for (int number : stepNumbers) {
-            step(number)
+        for (int stepNumber : stepNumbers) {
+            step(stepNumber)
                     .received()
-                    .filter(packet -> !sent.remove(packet))
+                    .filter(packet -> !sentPackets.remove(packet))
                     .ifPresent(unsentPackets::add);
-            sent.addAll(step(number).sent());
+            sentPackets.addAll(step(stepNumber).sent());
         }
         return unsentPackets;
     }
 
     /// Returns a trace of all steps, with complete states.
     public Trace trace() {
-        return to(steps.size(), steps.size());
+        return traceEndingAt(steps.size(), steps.size());
     }
 
     /// Returns a trace that ends at the given step.
     ///
-    /// @param last the one-based position of the step; 0 selects the state before the first
-    ///   step
+    /// @param lastStepNumber the one-based position of the step; 0 selects the state before the
+    ///     first step
     /// @param maxSteps the maximum number of steps in the trace
-    public Trace to(int last, int maxSteps) {
+    public Trace traceEndingAt(int lastStepNumber, int maxSteps) {
         var state = initialState.copy();
-        int first = Math.max(0, last - maxSteps);
-        steps.subList(0, first).forEach(state::take);
-        var before = state.value(knownHosts);
+        int firstStepIndex = Math.max(0, lastStepNumber - maxSteps);
+        steps.subList(0, firstStepIndex).forEach(state::applyStep);
+        var firstState = state.toGlobalState(knownHosts);
         var transitions = new ArrayList<Transition>();
-        for (var each : steps.subList(first, last)) {
-            state.take(each);
-            transitions.add(new Transition(each.step, state.value(knownHosts)));
+        for (var replayedStep : steps.subList(firstStepIndex, lastStepNumber)) {
+            state.applyStep(replayedStep);
+            transitions.add(new Transition(replayedStep.step, state.toGlobalState(knownHosts)));
         }
-        return new Trace(before, transitions);
+        return new Trace(firstState, transitions);
     }
 }

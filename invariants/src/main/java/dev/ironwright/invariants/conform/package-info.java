@@ -1,5 +1,5 @@
 /// Conformance checking (trace validation): replays the step logs of running hosts in the
-/// model. The entry point is [Logs].
+/// model. The entry point is [StepLogs].
 @NullMarked
 package dev.ironwright.invariants.conform;
 

@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 final class HyperLogLog {
 
     private static final int INDEX_BITS = 12;
-    private static final int REGISTERS = 1 << INDEX_BITS;
-    private static final double BIAS = 0.7213 / (1 + 1.079 / REGISTERS);
+    private static final int REGISTER_COUNT = 1 << INDEX_BITS;
+    private static final double BIAS_CORRECTION = 0.7213 / (1 + 1.079 / REGISTER_COUNT);
 
-    private final AtomicIntegerArray registers = new AtomicIntegerArray(REGISTERS);
+    private final AtomicIntegerArray registers = new AtomicIntegerArray(REGISTER_COUNT);
 
     /// @param hash a uniformly distributed hash
     void add(long hash) {
@@ -20,29 +20,29 @@ final class HyperLogLog {
     }
 
     /// Merges another sketch into this one.
-    void addAll(HyperLogLog other) {
-        for (int i = 0; i < REGISTERS; i++) {
-            raiseRegister(i, other.registers.get(i));
+    void addAll(HyperLogLog otherSketch) {
+        for (int i = 0; i < REGISTER_COUNT; i++) {
+            raiseRegister(i, otherSketch.registers.get(i));
         }
     }
 
-    private void raiseRegister(int register, int rank) {
-        if (registers.getPlain(register) < rank) {
-            registers.accumulateAndGet(register, rank, Math::max);
+    private void raiseRegister(int registerIndex, int rank) {
+        if (registers.getPlain(registerIndex) < rank) {
+            registers.accumulateAndGet(registerIndex, rank, Math::max);
         }
     }
 
-    double distinct() {
-        double sum = 0;
-        int emptyRegisters = 0;
-        for (int i = 0; i < REGISTERS; i++) {
-            sum += Math.scalb(1.0, -registers.get(i));
-            emptyRegisters += registers.get(i) == 0 ? 1 : 0;
+    double estimateDistinctCount() {
+        double harmonicSum = 0;
+        int emptyRegisterCount = 0;
+        for (int i = 0; i < REGISTER_COUNT; i++) {
+            harmonicSum += Math.scalb(1.0, -registers.get(i));
+            emptyRegisterCount += registers.get(i) == 0 ? 1 : 0;
         }
-        double rawEstimate = BIAS * REGISTERS * REGISTERS / sum;
-        boolean isSmallRange = rawEstimate < 2.5 * REGISTERS && emptyRegisters > 0;
+        double rawEstimate = BIAS_CORRECTION * REGISTER_COUNT * REGISTER_COUNT / harmonicSum;
+        boolean isSmallRange = rawEstimate < 2.5 * REGISTER_COUNT && emptyRegisterCount > 0;
         return isSmallRange
-                ? REGISTERS * Math.log((double) REGISTERS / emptyRegisters)
+                ? REGISTER_COUNT * Math.log((double) REGISTER_COUNT / emptyRegisterCount)
                 : rawEstimate;
     }
 }

@@ -14,76 +14,84 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /// by counting the states that remain distinct when it is ignored.
 public final class StateCountFactors {
 
-    private final Tables tables;
-    private final AtomicReferenceArray<SlotHashes> hashesBySlot;
-    private final Map<String, Integer> partIndices = new LinkedHashMap<>();
-    private final HyperLogLog allStates = new HyperLogLog();
-    private volatile List<HyperLogLog> statesWithoutPart = List.of();
+    private final Tables transitionTables;
+    private final AtomicReferenceArray<FieldOmittingHasher> hashersBySlot;
+    private final Map<String, Integer> fieldIndices = new LinkedHashMap<>();
+    private final HyperLogLog allStatesSketch = new HyperLogLog();
+    private volatile List<HyperLogLog> sketchesWithoutField = List.of();
 
-    public StateCountFactors(Tables tables) {
-        this.tables = tables;
-        hashesBySlot = new AtomicReferenceArray<>(tables.width());
+    public StateCountFactors(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        hashersBySlot = new AtomicReferenceArray<>(transitionTables.width());
     }
 
     /// Counts a newly found state.
-    public void add(int[] state) {
-        var hashes = new SlotHashes.ValueHash[tables.slots()];
-        long hash = 0;
-        for (int slot = 0; slot < hashes.length; slot++) {
-            hashes[slot] = hashesOf(slot).hashOf(state[slot]);
-            hash += hashes[slot].hash();
+    public void countState(int[] state) {
+        var valueHashes = new FieldOmittingHasher.ValueHash[transitionTables.slots()];
+        long stateHash = 0;
+        for (int slot = 0; slot < valueHashes.length; slot++) {
+            valueHashes[slot] = hasherOf(slot).hashOf(state[slot]);
+            stateHash += valueHashes[slot].hash();
         }
-        var sketches = statesWithoutPart;
-        var differences = new long[sketches.size()];
-        for (var valueHash : hashes) {
-            for (int i = 0; i < valueHash.parts().length(); i++) {
-                differences[valueHash.parts().get(i)] += valueHash.differences().get(i);
+        var sketches = sketchesWithoutField;
+        var omissionDeltas = new long[sketches.size()];
+        for (var valueHash : valueHashes) {
+            for (int i = 0; i < valueHash.fieldIndices().length(); i++) {
+                omissionDeltas[valueHash.fieldIndices().get(i)] +=
+                        valueHash.omissionDeltas().get(i);
             }
         }
-        for (int part = 0; part < differences.length; part++) {
-            sketches.get(part).add(StableHash.mix(hash + differences[part]));
+        for (int fieldIndex = 0; fieldIndex < omissionDeltas.length; fieldIndex++) {
+            sketches.get(fieldIndex).add(StableHash.mix(stateHash + omissionDeltas[fieldIndex]));
         }
-        allStates.add(StableHash.mix(hash));
+        allStatesSketch.add(StableHash.mix(stateHash));
     }
 
-    private SlotHashes hashesOf(int slot) {
-        var cached = hashesBySlot.get(slot);
-        if (cached != null) {
-            return cached;
+    private FieldOmittingHasher hasherOf(int slot) {
+        var cachedHasher = hashersBySlot.get(slot);
+        if (cachedHasher != null) {
+            return cachedHasher;
         }
-        hashesBySlot.compareAndSet(slot, null, new SlotHashes(tables, slot, this::indexOf));
-        return hashesBySlot.get(slot);
+        hashersBySlot.compareAndSet(
+                slot, null, new FieldOmittingHasher(transitionTables, slot, this::fieldIndexOf));
+        return hashersBySlot.get(slot);
     }
 
     /// Returns the index of a field or message type, and registers it if it is new. A new one
     /// gets a copy of the HyperLogLog counter of all states, because ignoring it would not
     /// have merged any earlier states.
-    private int indexOf(String part) {
-        synchronized (partIndices) {
-            var cached = partIndices.get(part);
-            if (cached != null) {
-                return cached;
+    private int fieldIndexOf(String fieldName) {
+        synchronized (fieldIndices) {
+            var cachedIndex = fieldIndices.get(fieldName);
+            if (cachedIndex != null) {
+                return cachedIndex;
             }
             var sketch = new HyperLogLog();
-            sketch.addAll(allStates);
-            var extendedSketches = new ArrayList<>(statesWithoutPart);
+            sketch.addAll(allStatesSketch);
+            var extendedSketches = new ArrayList<>(sketchesWithoutField);
             extendedSketches.add(sketch);
-            statesWithoutPart = List.copyOf(extendedSketches);
-            partIndices.put(part, extendedSketches.size() - 1);
+            sketchesWithoutField = List.copyOf(extendedSketches);
+            fieldIndices.put(fieldName, extendedSketches.size() - 1);
             return extendedSketches.size() - 1;
         }
     }
 
     /// Returns the factor, at least 1, by which each part multiplies the number of states.
-    public Map<String, Double> factors() {
-        var factors = new TreeMap<String, Double>();
-        synchronized (partIndices) {
-            double states = allStates.distinct();
-            partIndices.forEach((part, index) -> {
-                double factor = states / Math.max(1, statesWithoutPart.get(index).distinct());
-                factors.put(part, Math.max(1, factor));
+    public Map<String, Double> factorsByField() {
+        var factorsByField = new TreeMap<String, Double>();
+        synchronized (fieldIndices) {
+            double distinctStateCount = allStatesSketch.estimateDistinctCount();
+            fieldIndices.forEach((fieldName, fieldIndex) -> {
+                double factor =
+                        distinctStateCount
+                                / Math.max(
+                                        1,
+                                        sketchesWithoutField
+                                                .get(fieldIndex)
+                                                .estimateDistinctCount());
+                factorsByField.put(fieldName, Math.max(1, factor));
             });
         }
-        return factors;
+        return factorsByField;
     }
 }

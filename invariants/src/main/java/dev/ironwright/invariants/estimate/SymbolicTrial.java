@@ -13,7 +13,7 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -25,12 +25,12 @@ import java.util.Set;
 
 /// A short symbolic search whose result favours it over the explicit search.
 ///
-/// @param census the statistics of the trial
-/// @param conclusive whether the trial reached a verdict
-public record SymbolicTrial(Census census, boolean conclusive) {
+/// @param statistics the statistics of the trial
+/// @param isConclusive whether the trial reached a verdict
+public record SymbolicTrial(Census statistics, boolean isConclusive) {
     /// The system property that replaces a trial's time limit with a number of states, so that a
     /// test does not depend on the speed of the machine.
-    public static final String STATE_BUDGET = "ironwright.symbolicTrial.states";
+    public static final String STATE_BUDGET_PROPERTY = "ironwright.symbolicTrial.states";
 
     private static final Set<Verdict.Limit> RESOURCE_LIMITS =
             Set.of(
@@ -40,49 +40,49 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                     Verdict.Limit.DISK);
 
     /// A search that was stopped sooner than this is not worth a trial.
-    private static final Duration MIN_SEARCH = Duration.ofSeconds(1);
+    private static final Duration MIN_EXPLICIT_SEARCH_TIME = Duration.ofSeconds(1);
 
     /// A shorter trial would measure only the warm-up of the JVM.
-    public static final Duration MIN_TRIAL = Duration.ofSeconds(2);
+    public static final Duration MIN_TRIAL_TIME = Duration.ofSeconds(2);
 
-    private static final Duration MAX_TRIAL = Duration.ofSeconds(10);
+    private static final Duration MAX_TRIAL_TIME = Duration.ofSeconds(10);
 
     /// The factor by which the trial must beat the explicit search in states per second, or by
     /// which its own rate must have grown in the last round.
-    private static final double MIN_GAIN = 3;
+    private static final double MIN_SPEEDUP = 3;
 
     /// The number of states per diagram node from which on a growing rate is significant.
-    private static final double MIN_COMPRESSION = 200;
+    private static final double MIN_STATES_PER_NODE = 200;
 
     /// Runs a trial after an explicit search that ran out of a resource. It takes a fifth of the
     /// search's time, but two to ten seconds.
-    public static Optional<SymbolicTrial> after(Report report, Control control) {
-        var explicitCensus = report.census();
-        boolean worthTrying =
-                report.verdict() instanceof Verdict.HoldsWithin within
-                        && RESOURCE_LIMITS.contains(within.limit())
-                        && explicitCensus.symbolic().isEmpty()
-                        && (explicitCensus.elapsed().compareTo(MIN_SEARCH) >= 0
-                                || Long.getLong(STATE_BUDGET) != null)
+    public static Optional<SymbolicTrial> runIfWorthwhile(Report report, Control searchControl) {
+        var explicitStatistics = report.census();
+        boolean isTrialWorthwhile =
+                report.verdict() instanceof Verdict.HoldsWithin boundedVerdict
+                        && RESOURCE_LIMITS.contains(boundedVerdict.limit())
+                        && explicitStatistics.symbolic().isEmpty()
+                        && (explicitStatistics.elapsed().compareTo(MIN_EXPLICIT_SEARCH_TIME) >= 0
+                                || Long.getLong(STATE_BUDGET_PROPERTY) != null)
                         && report.remarks().forecast().flatMap(Forecast::whyEndless).isEmpty();
         var trialTime =
                 Comparators.max(
-                        MIN_TRIAL,
-                        Comparators.min(MAX_TRIAL, explicitCensus.elapsed().dividedBy(5)));
-        return worthTrying
+                        MIN_TRIAL_TIME,
+                        Comparators.min(MAX_TRIAL_TIME, explicitStatistics.elapsed().dividedBy(5)));
+        return isTrialWorthwhile
                 ? run(
                         report.instance(),
                         report.plan().withMaxTime(trialTime),
-                        explicitCensus,
-                        control)
+                        explicitStatistics,
+                        searchControl)
                 : Optional.empty();
     }
 
     /// Searches symbolically for the plan's time, and returns the trial if it helps.
     ///
-    /// @param explicitCensus the statistics of an incomplete explicit search
+    /// @param explicitStatistics the statistics of an incomplete explicit search
     public static Optional<SymbolicTrial> run(
-            Instance instance, Plan plan, Census explicitCensus, Control control) {
+            Instance instance, Plan plan, Census explicitStatistics, Control searchControl) {
         var storage =
                 new Storage(
                         Storage.Identity.EXACT,
@@ -95,22 +95,22 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                         .withStorage(storage)
                         .withWorkers(plan.workers())
                         .withDeadlock(plan.deadlock());
-        var stateBudget = Long.getLong(STATE_BUDGET);
+        var stateBudget = Long.getLong(STATE_BUDGET_PROPERTY);
         symbolicPlan =
                 stateBudget == null
                         ? symbolicPlan.withMaxTime(plan.maxTime())
                         : symbolicPlan.withMaxStates(stateBudget);
-        var rounds = new ArrayList<Census>();
+        var roundStatistics = new ArrayList<Census>();
         Report report;
         try {
-            var tables = new Tables(instance);
+            var transitionTables = new Tables(instance);
             report =
                     Explorer.explore(
-                            tables,
-                            new Claims(tables),
+                            transitionTables,
+                            new ClaimMonitor(transitionTables),
                             symbolicPlan,
-                            control,
-                            it -> recordRound(it, rounds));
+                            searchControl,
+                            it -> recordRound(it, roundStatistics));
         } catch (MistakeException _) {
             return Optional.empty();
         }
@@ -118,36 +118,40 @@ public record SymbolicTrial(Census census, boolean conclusive) {
             return Optional.of(new SymbolicTrial(report.census(), true))
                     .filter(_ -> !(report.verdict() instanceof Verdict.Failed));
         }
-        return helps(rounds, explicitCensus) && !control.stopped()
-                ? Optional.of(new SymbolicTrial(rounds.getLast(), false))
+        return favoursSymbolicSearch(roundStatistics, explicitStatistics)
+                        && !searchControl.stopped()
+                ? Optional.of(new SymbolicTrial(roundStatistics.getLast(), false))
                 : Optional.empty();
     }
 
     /// Records a progress snapshot if it has more states than all earlier ones.
-    private static void recordRound(Progress progress, List<Census> rounds) {
-        if (progress instanceof Progress.Snapshot(var _, var census, var _)
-                && (rounds.isEmpty() || census.distinct() > rounds.getLast().distinct())) {
-            rounds.add(census);
+    private static void recordRound(Progress progress, List<Census> roundStatistics) {
+        if (progress instanceof Progress.Snapshot(var _, var statistics, var _)
+                && (roundStatistics.isEmpty()
+                        || statistics.distinct() > roundStatistics.getLast().distinct())) {
+            roundStatistics.add(statistics);
         }
     }
 
     /// Symbolic search starts slowly, because it first has to evaluate the steps of the hosts. A
     /// small diagram with a quickly growing rate therefore also counts.
-    static boolean helps(List<Census> rounds, Census explicitCensus) {
-        if (rounds.size() < 2) {
+    static boolean favoursSymbolicSearch(List<Census> roundStatistics, Census explicitStatistics) {
+        if (roundStatistics.size() < 2) {
             return false;
         }
-        var lastRound = rounds.getLast();
+        var lastRound = roundStatistics.getLast();
         boolean isDiagramCompact =
                 lastRound.distinct()
-                        >= MIN_COMPRESSION * lastRound.symbolic().orElseThrow().nodes();
-        return statesPerSecond(lastRound) >= MIN_GAIN * statesPerSecond(explicitCensus)
+                        >= MIN_STATES_PER_NODE * lastRound.symbolic().orElseThrow().nodes();
+        return statesPerSecond(lastRound) >= MIN_SPEEDUP * statesPerSecond(explicitStatistics)
                 || isDiagramCompact
                         && statesPerSecond(lastRound)
-                                >= MIN_GAIN * statesPerSecond(rounds.get(rounds.size() - 2));
+                                >= MIN_SPEEDUP
+                                        * statesPerSecond(
+                                                roundStatistics.get(roundStatistics.size() - 2));
     }
 
-    private static double statesPerSecond(Census census) {
-        return census.distinct() / Math.max(1e-3, census.elapsed().toNanos() / 1e9);
+    private static double statesPerSecond(Census statistics) {
+        return statistics.distinct() / Math.max(1e-3, statistics.elapsed().toNanos() / 1e9);
     }
 }

@@ -18,110 +18,129 @@ import java.util.stream.Stream;
 /// action at distance `n`.
 final class ActionRelevance {
 
-    private final Instance instance;
-    private final List<ActionType> actions;
-    private final List<Mentions> references;
-    private final int[] distances;
+    private final Instance modelInstance;
+    private final List<ActionType> actionTypes;
+    private final List<Mentions> typeReferencesByAction;
+    private final int[] goalDistanceByAction;
 
-    ActionRelevance(Instance instance, ClaimType goal) {
-        this.instance = instance;
-        actions = instance.model().actions();
-        references = actions.stream().map(each -> Mentions.by(each.record(), instance)).toList();
-        distances = new int[actions.size()];
-        Arrays.fill(distances, actions.size());
-        var queue = new ArrayDeque<Integer>();
+    ActionRelevance(Instance modelInstance, ClaimType goal) {
+        this.modelInstance = modelInstance;
+        actionTypes = modelInstance.model().actions();
+        typeReferencesByAction =
+                actionTypes.stream()
+                        .map(actionType -> Mentions.by(actionType.record(), modelInstance))
+                        .toList();
+        goalDistanceByAction = new int[actionTypes.size()];
+        Arrays.fill(goalDistanceByAction, actionTypes.size());
+        var pendingActionIndices = new ArrayDeque<Integer>();
         assignDistance(
-                action -> goal.components().stream().anyMatch(it -> mayChange(action, it)),
+                actionIndex ->
+                        goal.components().stream()
+                                .anyMatch(it -> mayChangeComponent(actionIndex, it)),
                 0,
-                queue);
-        while (!queue.isEmpty()) {
-            int next = queue.removeFirst();
+                pendingActionIndices);
+        while (!pendingActionIndices.isEmpty()) {
+            int reachedActionIndex = pendingActionIndices.removeFirst();
             assignDistance(
-                    action -> affectsInputOf(action, actions.get(next)),
-                    distances[next] + 1,
-                    queue);
+                    actionIndex -> affectsInputOf(actionIndex, actionTypes.get(reachedActionIndex)),
+                    goalDistanceByAction[reachedActionIndex] + 1,
+                    pendingActionIndices);
         }
     }
 
-    private void assignDistance(IntPredicate isSelected, int distance, ArrayDeque<Integer> queue) {
-        IntStream.range(0, distances.length)
-                .filter(action -> distances[action] == distances.length && isSelected.test(action))
-                .forEach(action -> {
-                    distances[action] = distance;
-                    queue.add(action);
+    private void assignDistance(
+            IntPredicate isSelected, int distance, ArrayDeque<Integer> pendingActionIndices) {
+        IntStream.range(0, goalDistanceByAction.length)
+                .filter(actionIndex ->
+                        goalDistanceByAction[actionIndex] == goalDistanceByAction.length
+                                && isSelected.test(actionIndex))
+                .forEach(actionIndex -> {
+                    goalDistanceByAction[actionIndex] = distance;
+                    pendingActionIndices.add(actionIndex);
                 });
     }
 
     /// Returns the distance of the action with the given index, or the number of actions if
     /// it cannot affect the goal.
-    int of(int action) {
-        return distances[action];
+    int distanceOf(int actionIndex) {
+        return goalDistanceByAction[actionIndex];
     }
 
     /// Returns a value greater than the distance of any action that can affect the goal.
     int irrelevantDistance() {
-        return distances.length;
+        return goalDistanceByAction.length;
     }
 
-    int of(Class<?> action) {
-        return IntStream.range(0, distances.length)
-                .filter(i -> actions.get(i).record() == action)
-                .map(this::of)
+    int distanceOf(Class<?> actionClass) {
+        return IntStream.range(0, goalDistanceByAction.length)
+                .filter(i -> actionTypes.get(i).record() == actionClass)
+                .map(this::distanceOf)
                 .findFirst()
-                .orElse(distances.length);
+                .orElse(goalDistanceByAction.length);
     }
 
-    private boolean mayChange(int action, Component component) {
+    private boolean mayChangeComponent(int actionIndex, Component component) {
         return switch (component) {
-            case Component.Hosts(var state) -> writes(action, state);
-            case Component.AllHosts(var state) -> writes(action, state);
-            case Component.Changes(var state) -> writes(action, state);
-            case Component.SharedVariables(var type) -> writes(action, type);
-            case Component.Packets(var message) -> sends(action, message);
-            case Component.AllPackets(var message) -> sends(action, message);
-            case Component.AllCopies(var message) -> sends(action, message);
-            case Component.Inboxes(var message) -> sends(action, message);
-            case Component.GhostVariables(var ghost) -> isObservedByGhost(action, ghost);
+            case Component.Hosts(var stateClass) -> writesState(actionIndex, stateClass);
+            case Component.AllHosts(var stateClass) -> writesState(actionIndex, stateClass);
+            case Component.Changes(var stateClass) -> writesState(actionIndex, stateClass);
+            case Component.SharedVariables(var sharedStateClass) ->
+                    writesState(actionIndex, sharedStateClass);
+            case Component.Packets(var messageClass) -> sendsMessage(actionIndex, messageClass);
+            case Component.AllPackets(var messageClass) -> sendsMessage(actionIndex, messageClass);
+            case Component.AllCopies(var messageClass) -> sendsMessage(actionIndex, messageClass);
+            case Component.Inboxes(var messageClass) -> sendsMessage(actionIndex, messageClass);
+            case Component.GhostVariables(var ghostClass) ->
+                    isObservedByGhost(actionIndex, ghostClass);
             case Component.Abstraction _ -> true;
             case Component.TheEnvironment _, Component.TheBounds _, Component.Values _ -> false;
         };
     }
 
-    private boolean writes(int action, Class<?> state) {
-        var type = actions.get(action);
-        return type.state() == state || type.shared().filter(state::equals).isPresent();
+    private boolean writesState(int actionIndex, Class<?> stateClass) {
+        var actionType = actionTypes.get(actionIndex);
+        return actionType.state() == stateClass
+                || actionType.shared().filter(stateClass::equals).isPresent();
     }
 
-    private boolean sends(int action, Class<?> message) {
-        return concreteMessageTypes(message).anyMatch(references.get(action)::make);
+    private boolean sendsMessage(int actionIndex, Class<?> messageClass) {
+        return concreteMessageTypes(messageClass)
+                .anyMatch(typeReferencesByAction.get(actionIndex)::make);
     }
 
     /// Returns whether an action may change the ghost variables. If the ghost code inspects
     /// particular message types, the action must send one of them; otherwise every action may.
-    private boolean isObservedByGhost(int action, Class<?> ghost) {
-        var ghostReferences = Mentions.by(ghost, instance);
-        var observedMessages =
-                actions.stream()
-                        .flatMap(each -> each.message().stream())
+    private boolean isObservedByGhost(int actionIndex, Class<?> ghostClass) {
+        var ghostReferences = Mentions.by(ghostClass, modelInstance);
+        var observedMessageTypes =
+                actionTypes.stream()
+                        .flatMap(actionType -> actionType.message().stream())
                         .flatMap(ActionRelevance::concreteMessageTypes)
                         .filter(ghostReferences::read)
                         .toList();
-        return observedMessages.isEmpty()
-                || observedMessages.stream().anyMatch(references.get(action)::make);
+        return observedMessageTypes.isEmpty()
+                || observedMessageTypes.stream()
+                        .anyMatch(typeReferencesByAction.get(actionIndex)::make);
     }
 
     /// Returns whether the first action may affect the second, by sending a message that the
     /// second receives or by writing state that the second reads.
-    private boolean affectsInputOf(int action, ActionType dependentAction) {
-        return dependentAction.message().filter(message -> sends(action, message)).isPresent()
-                || writes(action, dependentAction.state())
-                || dependentAction.shared().filter(shared -> writes(action, shared)).isPresent();
+    private boolean affectsInputOf(int actionIndex, ActionType dependentAction) {
+        return dependentAction
+                        .message()
+                        .filter(messageClass -> sendsMessage(actionIndex, messageClass))
+                        .isPresent()
+                || writesState(actionIndex, dependentAction.state())
+                || dependentAction
+                        .shared()
+                        .filter(sharedStateClass -> writesState(actionIndex, sharedStateClass))
+                        .isPresent();
     }
 
-    private static Stream<Class<?>> concreteMessageTypes(Class<?> message) {
-        return message.isSealed()
-                ? Arrays.stream(message.getPermittedSubclasses())
+    private static Stream<Class<?>> concreteMessageTypes(Class<?> messageClass) {
+        return messageClass.isSealed()
+                ? Arrays.stream(messageClass.getPermittedSubclasses())
                         .flatMap(ActionRelevance::concreteMessageTypes)
-                : Stream.of(message);
+                : Stream.of(messageClass);
     }
 }

@@ -13,38 +13,38 @@ import java.util.Map;
 /// condition, until all are met. Not thread-safe.
 final class FairCycleBuilder {
 
-    private final SuccessorBuffer successors;
-    private final FairnessConditions conditions;
-    private final int[] fairComponentOf;
+    private final SuccessorBuffer successorBuffer;
+    private final FairnessConditions fairnessConditions;
+    private final int[] fairComponentByState;
     private final BitSet acceptingStates;
 
-    /// @param fairComponentOf the fair component of each state
+    /// @param fairComponentByState the fair component of each state
     FairCycleBuilder(
-            SuccessorBuffer successors,
-            FairnessConditions conditions,
-            int[] fairComponentOf,
+            SuccessorBuffer successorBuffer,
+            FairnessConditions fairnessConditions,
+            int[] fairComponentByState,
             BitSet acceptingStates) {
-        this.successors = successors;
-        this.conditions = conditions;
-        this.fairComponentOf = fairComponentOf;
+        this.successorBuffer = successorBuffer;
+        this.fairnessConditions = fairnessConditions;
+        this.fairComponentByState = fairComponentByState;
         this.acceptingStates = acceptingStates;
     }
 
     /// The fairness conditions that a cycle must still satisfy, and whether it must still visit
     /// a violating state.
-    private record Requirements(BitSet conditions, boolean needsAcceptingState) {
+    private record CycleRequirements(BitSet unmetConditionIds, boolean needsAcceptingState) {
 
-        boolean areMet() {
-            return conditions.isEmpty() && !needsAcceptingState;
+        boolean areAllSatisfied() {
+            return unmetConditionIds.isEmpty() && !needsAcceptingState;
         }
     }
 
     /// Returns a fair cycle through a state. It is empty if stuttering there forever is fair.
-    List<NumberedStep> from(int state) {
+    List<StateGraphEdge> fairCycleThrough(int stateIndex) {
         var requiredConditions = new BitSet();
         while (true) {
-            var cycle = buildCycle(state, requiredConditions);
-            var unmetConditions = violatedConditions(state, cycle);
+            var cycle = buildCycle(stateIndex, requiredConditions);
+            var unmetConditions = violatedConditions(stateIndex, cycle);
             if (unmetConditions.isEmpty()) {
                 return cycle;
             }
@@ -52,86 +52,95 @@ final class FairCycleBuilder {
         }
     }
 
-    private List<NumberedStep> buildCycle(int state, BitSet requiredConditions) {
-        var cycle = new ArrayList<NumberedStep>();
+    private List<StateGraphEdge> buildCycle(int stateIndex, BitSet requiredConditions) {
+        var cycle = new ArrayList<StateGraphEdge>();
         var requirements =
-                new Requirements((BitSet) requiredConditions.clone(), !acceptingStates.get(state));
-        requirements.conditions.andNot(disabledWeakConditions(state));
-        int current = state;
-        while (!requirements.areMet()) {
-            for (var edge : pathToNextRequirement(current, requirements)) {
+                new CycleRequirements(
+                        (BitSet) requiredConditions.clone(), !acceptingStates.get(stateIndex));
+        requirements.unmetConditionIds.andNot(disabledWeakConditions(stateIndex));
+        int currentStateIndex = stateIndex;
+        while (!requirements.areAllSatisfied()) {
+            for (var edge : pathToNextRequirement(currentStateIndex, requirements)) {
                 cycle.add(edge);
-                requirements = remainingAfter(edge, requirements);
-                current = edge.to();
+                requirements = requirementsAfter(edge, requirements);
+                currentStateIndex = edge.targetIndex();
             }
         }
-        if (current != state) {
-            cycle.addAll(shortestPath(current, edge -> edge.to() == state));
+        if (currentStateIndex != stateIndex) {
+            cycle.addAll(shortestPath(currentStateIndex, edge -> edge.targetIndex() == stateIndex));
         }
         return cycle;
     }
 
-    private Requirements remainingAfter(NumberedStep edge, Requirements requirements) {
-        var unmetConditions = (BitSet) requirements.conditions.clone();
-        for (int condition : conditions.of(edge.event())) {
-            unmetConditions.clear(condition);
+    private CycleRequirements requirementsAfter(
+            StateGraphEdge edge, CycleRequirements requirements) {
+        var unmetConditions = (BitSet) requirements.unmetConditionIds.clone();
+        for (int conditionId : fairnessConditions.conditionIdsOf(edge.event())) {
+            unmetConditions.clear(conditionId);
         }
-        unmetConditions.andNot(disabledWeakConditions(edge.to()));
-        return new Requirements(
+        unmetConditions.andNot(disabledWeakConditions(edge.targetIndex()));
+        return new CycleRequirements(
                 unmetConditions,
-                requirements.needsAcceptingState && !acceptingStates.get(edge.to()));
+                requirements.needsAcceptingState && !acceptingStates.get(edge.targetIndex()));
     }
 
-    private List<NumberedStep> pathToNextRequirement(int current, Requirements requirements) {
+    private List<StateGraphEdge> pathToNextRequirement(
+            int currentStateIndex, CycleRequirements requirements) {
         return shortestPath(
-                current, edge -> !remainingAfter(edge, requirements).equals(requirements));
+                currentStateIndex,
+                edge -> !requirementsAfter(edge, requirements).equals(requirements));
     }
 
     /// A predicate that selects the last edge of a path search.
     @FunctionalInterface
-    private interface Goal {
-        boolean isReachedBy(NumberedStep edge);
+    private interface TargetEdgePredicate {
+        boolean isTargetEdge(StateGraphEdge edge);
     }
 
-    /// Returns a shortest path from a state to an edge that satisfies `goal`, including that
-    /// edge. The path stays within the state's strongly connected component.
-    private List<NumberedStep> shortestPath(int from, Goal goal) {
-        Map<Integer, NumberedStep> incomingEdges = new HashMap<>();
+    /// Returns a shortest path from a state to an edge that satisfies `targetEdgePredicate`,
+    /// including that edge. The path stays within the state's strongly connected component.
+    private List<StateGraphEdge> shortestPath(
+            int sourceIndex, TargetEdgePredicate targetEdgePredicate) {
+        Map<Integer, StateGraphEdge> incomingEdges = new HashMap<>();
         var queue = new ArrayDeque<Integer>();
-        queue.add(from);
+        queue.add(sourceIndex);
         while (!queue.isEmpty()) {
-            int state = queue.remove();
-            for (var edge : edges(state)) {
-                if (goal.isReachedBy(edge)) {
-                    return pathEndingIn(edge, from, incomingEdges);
+            int stateIndex = queue.remove();
+            for (var edge : edgesWithinComponent(stateIndex)) {
+                if (targetEdgePredicate.isTargetEdge(edge)) {
+                    return pathEndingIn(edge, sourceIndex, incomingEdges);
                 }
-                if (edge.to() != from && incomingEdges.putIfAbsent(edge.to(), edge) == null) {
-                    queue.add(edge.to());
+                if (edge.targetIndex() != sourceIndex
+                        && incomingEdges.putIfAbsent(edge.targetIndex(), edge) == null) {
+                    queue.add(edge.targetIndex());
                 }
             }
         }
-        throw new IllegalStateException("cannot complete a fair cycle from state " + from);
+        throw new IllegalStateException("cannot complete a fair cycle from state " + sourceIndex);
     }
 
-    private static List<NumberedStep> pathEndingIn(
-            NumberedStep last, int from, Map<Integer, NumberedStep> incomingEdges) {
-        var path = new ArrayList<NumberedStep>();
-        for (var edge = last; edge != null; edge = incomingEdges.get(edge.from())) {
+    private static List<StateGraphEdge> pathEndingIn(
+            StateGraphEdge lastEdge, int sourceIndex, Map<Integer, StateGraphEdge> incomingEdges) {
+        var path = new ArrayList<StateGraphEdge>();
+        for (var edge = lastEdge; edge != null; edge = incomingEdges.get(edge.sourceIndex())) {
             path.addFirst(edge);
-            if (edge.from() == from) {
+            if (edge.sourceIndex() == sourceIndex) {
                 break;
             }
         }
         return path;
     }
 
-    private List<NumberedStep> edges(int state) {
-        var edges = new ArrayList<NumberedStep>();
-        int successorCount = successors.of(state);
-        for (int s = 0; s < successorCount; s++) {
-            int target = successors.target(s);
-            if (target >= 0 && fairComponentOf[target] == fairComponentOf[state]) {
-                edges.add(new NumberedStep(state, successors.event(s), target));
+    private List<StateGraphEdge> edgesWithinComponent(int stateIndex) {
+        var edges = new ArrayList<StateGraphEdge>();
+        int successorCount = successorBuffer.loadSuccessors(stateIndex);
+        for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
+            int targetIndex = successorBuffer.targetIndex(successorIndex);
+            if (targetIndex >= 0
+                    && fairComponentByState[targetIndex] == fairComponentByState[stateIndex]) {
+                edges.add(
+                        new StateGraphEdge(
+                                stateIndex, successorBuffer.event(successorIndex), targetIndex));
             }
         }
         return edges;
@@ -139,46 +148,48 @@ final class FairCycleBuilder {
 
     /// Returns the weak fairness conditions that are disabled in a state, and therefore
     /// satisfied by any cycle through it.
-    private BitSet disabledWeakConditions(int state) {
+    private BitSet disabledWeakConditions(int stateIndex) {
         var disabledConditions = new BitSet();
-        for (int condition = 0; condition < conditions.size(); condition++) {
-            if (!conditions.get(condition).strong()) {
-                disabledConditions.set(condition);
+        for (int conditionId = 0; conditionId < fairnessConditions.size(); conditionId++) {
+            if (!fairnessConditions.get(conditionId).isStrong()) {
+                disabledConditions.set(conditionId);
             }
         }
-        disabledConditions.andNot(enabledConditions(state));
+        disabledConditions.andNot(enabledConditions(stateIndex));
         return disabledConditions;
     }
 
-    private BitSet enabledConditions(int state) {
+    private BitSet enabledConditions(int stateIndex) {
         var enabledConditions = new BitSet();
-        int successorCount = successors.of(state);
-        for (int s = 0; s < successorCount; s++) {
-            for (int condition : conditions.of(successors.event(s))) {
-                enabledConditions.set(condition);
+        int successorCount = successorBuffer.loadSuccessors(stateIndex);
+        for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
+            for (int conditionId :
+                    fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex))) {
+                enabledConditions.set(conditionId);
             }
         }
         return enabledConditions;
     }
 
     /// Returns the fairness conditions that a cycle violates.
-    private BitSet violatedConditions(int state, List<NumberedStep> cycle) {
-        var alwaysEnabled = enabledConditions(state);
-        var sometimesEnabled = (BitSet) alwaysEnabled.clone();
+    private BitSet violatedConditions(int stateIndex, List<StateGraphEdge> cycle) {
+        var alwaysEnabledConditions = enabledConditions(stateIndex);
+        var everEnabledConditions = (BitSet) alwaysEnabledConditions.clone();
         var takenConditions = new BitSet();
         for (var edge : cycle) {
-            var enabledConditions = enabledConditions(edge.to());
-            alwaysEnabled.and(enabledConditions);
-            sometimesEnabled.or(enabledConditions);
-            for (int condition : conditions.of(edge.event())) {
-                takenConditions.set(condition);
+            var enabledConditions = enabledConditions(edge.targetIndex());
+            alwaysEnabledConditions.and(enabledConditions);
+            everEnabledConditions.or(enabledConditions);
+            for (int conditionId : fairnessConditions.conditionIdsOf(edge.event())) {
+                takenConditions.set(conditionId);
             }
         }
         var unmetConditions = new BitSet();
-        sometimesEnabled.stream()
-                .filter(condition -> !takenConditions.get(condition))
-                .filter(condition ->
-                        conditions.get(condition).strong() || alwaysEnabled.get(condition))
+        everEnabledConditions.stream()
+                .filter(conditionId -> !takenConditions.get(conditionId))
+                .filter(conditionId ->
+                        fairnessConditions.get(conditionId).isStrong()
+                                || alwaysEnabledConditions.get(conditionId))
                 .forEach(unmetConditions::set);
         return unmetConditions;
     }

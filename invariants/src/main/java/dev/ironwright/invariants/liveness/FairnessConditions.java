@@ -20,79 +20,85 @@ import java.util.stream.IntStream;
 /// created on demand, so packets need not be known in advance. Not thread-safe.
 final class FairnessConditions {
 
-    private static final int[] NONE = new int[0];
+    private static final int[] NO_CONDITIONS = new int[0];
 
-    private final List<Fairness> declarations;
+    private final List<Fairness> fairnessDeclarations;
     private final List<FairnessCondition> conditions = new ArrayList<>();
-    private final Map<FairnessCondition, Integer> ids = new HashMap<>();
-    private final IdentityHashMap<Event, int[]> conditionsByRemovedEvent = new IdentityHashMap<>();
-    private int[][] conditionsByEvent = new int[64][];
+    private final Map<FairnessCondition, Integer> idsByCondition = new HashMap<>();
+    private final IdentityHashMap<Event, int[]> conditionIdsByPrunedEvent = new IdentityHashMap<>();
+    private int[][] conditionIdsByEvent = new int[64][];
 
-    /// @param declarations the fairness declarations of the setup, or a subset of them
-    FairnessConditions(List<Fairness> declarations) {
-        this.declarations = List.copyOf(declarations);
+    /// @param fairnessDeclarations the fairness declarations of the setup, or a subset of them
+    FairnessConditions(List<Fairness> fairnessDeclarations) {
+        this.fairnessDeclarations = List.copyOf(fairnessDeclarations);
     }
 
     /// Returns the ids of the conditions that taking a step satisfies.
-    int[] of(Event event) {
-        int id = event.id();
-        if (id == Truncations.NO_ID) {
-            return conditionsByRemovedEvent.computeIfAbsent(event, this::computeConditions);
+    int[] conditionIdsOf(Event event) {
+        int eventId = event.id();
+        if (eventId == BoundTruncations.NO_EVENT_ID) {
+            return conditionIdsByPrunedEvent.computeIfAbsent(event, this::computeConditionIds);
         }
-        if (id >= conditionsByEvent.length) {
-            conditionsByEvent =
+        if (eventId >= conditionIdsByEvent.length) {
+            conditionIdsByEvent =
                     Arrays.copyOf(
-                            conditionsByEvent, Math.max(2 * conditionsByEvent.length, id + 1));
+                            conditionIdsByEvent,
+                            Math.max(2 * conditionIdsByEvent.length, eventId + 1));
         }
-        var cachedIds = conditionsByEvent[id];
+        var cachedIds = conditionIdsByEvent[eventId];
         if (cachedIds == null) {
-            cachedIds = computeConditions(event);
-            conditionsByEvent[id] = cachedIds;
+            cachedIds = computeConditionIds(event);
+            conditionIdsByEvent[eventId] = cachedIds;
         }
         return cachedIds;
     }
 
-    private int[] computeConditions(Event event) {
+    private int[] computeConditionIds(Event event) {
         return switch (event.step()) {
-            case Step.Taken(var host, var action, var received, var _) ->
-                    satisfiedConditions(event, action, Optional.of(host), received);
+            case Step.Taken(var host, var action, var receivedPacket, var _) ->
+                    satisfiedConditionIds(event, action, Optional.of(host), receivedPacket);
             case Step.Shared(var action) ->
-                    satisfiedConditions(event, action, Optional.empty(), Optional.empty());
+                    satisfiedConditionIds(event, action, Optional.empty(), Optional.empty());
             case Step.Tick(var host) ->
-                    satisfiedConditions(new Fairness.Clocks(), "clock of " + host);
+                    satisfiedConditionIds(new Fairness.Clocks(), "clock of " + host);
             case Step.Restart(var host) ->
-                    satisfiedConditions(new Fairness.Restart(), "restart of " + host);
+                    satisfiedConditionIds(new Fairness.Restart(), "restart of " + host);
             case Step.Heal _ ->
-                    satisfiedConditions(new Fairness.Healing(), "healing of the partition");
-            case Step.Environmental _ -> NONE;
+                    satisfiedConditionIds(new Fairness.Healing(), "healing of the partition");
+            case Step.Environmental _ -> NO_CONDITIONS;
         };
     }
 
-    private int[] satisfiedConditions(
+    private int[] satisfiedConditionIds(
             Event event, Action<?> action, Optional<HostId> host, Optional<Packet<?>> packet) {
         var satisfiedIds = new ArrayList<Integer>();
-        var name = action.getClass().getSimpleName();
+        var actionName = action.getClass().getSimpleName();
         var hostSuffix = host.map(it -> " of " + it).orElse("");
-        var subject = name + hostSuffix;
-        for (int i = 0; i < declarations.size(); i++) {
-            switch (declarations.get(i)) {
-                case Fairness.Weak(var type) when type == action.getClass() ->
-                        satisfiedIds.add(id(new FairnessCondition(i, false, subject)));
-                case Fairness.Strong(var type) when type == action.getClass() ->
-                        satisfiedIds.add(id(new FairnessCondition(i, true, subject)));
-                case Fairness.OneOf oneOf
-                        when oneOf.includes(action, event.moved().orElseThrow()) ->
+        var stepDescription = actionName + hostSuffix;
+        for (int i = 0; i < fairnessDeclarations.size(); i++) {
+            switch (fairnessDeclarations.get(i)) {
+                case Fairness.Weak(var actionClass) when actionClass == action.getClass() ->
                         satisfiedIds.add(
-                                id(
+                                internCondition(new FairnessCondition(i, false, stepDescription)));
+                case Fairness.Strong(var actionClass) when actionClass == action.getClass() ->
+                        satisfiedIds.add(
+                                internCondition(new FairnessCondition(i, true, stepDescription)));
+                case Fairness.OneOf jointFairness
+                        when jointFairness.includes(action, event.moved().orElseThrow()) ->
+                        satisfiedIds.add(
+                                internCondition(
                                         new FairnessCondition(
                                                 i,
-                                                oneOf.strong(),
-                                                HelpfulSteps.names(oneOf) + hostSuffix)));
+                                                jointFairness.strong(),
+                                                HelpfulSteps.describeActions(jointFairness)
+                                                        + hostSuffix)));
                 case Fairness.RoundRobin() ->
-                        satisfiedIds.add(id(new FairnessCondition(i, false, subject)));
+                        satisfiedIds.add(
+                                internCondition(new FairnessCondition(i, false, stepDescription)));
                 case Fairness.Delivery() -> {
                     if (packet.isPresent()) {
-                        satisfiedIds.add(id(new FairnessCondition(i, true, packet.get())));
+                        satisfiedIds.add(
+                                internCondition(new FairnessCondition(i, true, packet.get())));
                     }
                 }
                 case Fairness.Weak _,
@@ -106,15 +112,18 @@ final class FairnessConditions {
         return satisfiedIds.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private int[] satisfiedConditions(Fairness kind, String subject) {
-        return IntStream.range(0, declarations.size())
-                .filter(i -> declarations.get(i).equals(kind))
-                .map(i -> id(new FairnessCondition(i, HelpfulSteps.isStrong(kind), subject)))
+    private int[] satisfiedConditionIds(Fairness fairnessKind, String stepDescription) {
+        return IntStream.range(0, fairnessDeclarations.size())
+                .filter(i -> fairnessDeclarations.get(i).equals(fairnessKind))
+                .map(i ->
+                        internCondition(
+                                new FairnessCondition(
+                                        i, HelpfulSteps.isStrong(fairnessKind), stepDescription)))
                 .toArray();
     }
 
-    private int id(FairnessCondition condition) {
-        return ids.computeIfAbsent(
+    private int internCondition(FairnessCondition condition) {
+        return idsByCondition.computeIfAbsent(
                 condition,
                 it -> {
                     conditions.add(it);
@@ -122,8 +131,8 @@ final class FairnessConditions {
                 });
     }
 
-    FairnessCondition get(int id) {
-        return conditions.get(id);
+    FairnessCondition get(int conditionId) {
+        return conditions.get(conditionId);
     }
 
     /// Returns the number of conditions created so far.
@@ -133,7 +142,8 @@ final class FairnessConditions {
 
     /// Returns whether any condition has been created for the declaration with the given
     /// index.
-    boolean anyOf(int declaration) {
-        return conditions.stream().anyMatch(condition -> condition.declared() == declaration);
+    boolean hasConditionFor(int declarationIndex) {
+        return conditions.stream()
+                .anyMatch(condition -> condition.declarationIndex() == declarationIndex);
     }
 }

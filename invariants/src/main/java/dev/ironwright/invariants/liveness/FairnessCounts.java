@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.liveness;
 
-import dev.ironwright.invariants.liveness.GraphComponents.IntStack;
+import dev.ironwright.invariants.liveness.TarjanSccFinder.IntStack;
 
 import java.util.Arrays;
 
@@ -10,61 +10,61 @@ import java.util.Arrays;
 final class FairnessCounts {
 
     private int[] enablingStateCounts = new int[64];
-    private boolean[] isTaken = new boolean[64];
-    private int[] lastCountedState = new int[64];
-    private final IntStack enabledConditions = new IntStack();
+    private boolean[] isConditionTaken = new boolean[64];
+    private int[] lastCountedStateByCondition = new int[64];
+    private final IntStack enabledConditionIds = new IntStack();
     private int stateCount;
 
     void clear() {
-        for (int i = 0; i < enabledConditions.size(); i++) {
-            int condition = enabledConditions.get(i);
-            enablingStateCounts[condition] = 0;
-            isTaken[condition] = false;
-            lastCountedState[condition] = 0;
+        for (int i = 0; i < enabledConditionIds.size(); i++) {
+            int conditionId = enabledConditionIds.get(i);
+            enablingStateCounts[conditionId] = 0;
+            isConditionTaken[conditionId] = false;
+            lastCountedStateByCondition[conditionId] = 0;
         }
-        enabledConditions.truncate(0);
+        enabledConditionIds.truncate(0);
         stateCount = 0;
     }
 
     /// Starts counting for the next state of the component.
-    void nextState() {
+    void beginNextState() {
         stateCount++;
     }
 
     /// Records that a condition is enabled in the current state.
     ///
     /// @param staysInComponent whether the step that satisfies the condition stays in the component
-    void countEnabled(int condition, boolean staysInComponent) {
-        if (condition >= enablingStateCounts.length) {
-            int length = Math.max(2 * enablingStateCounts.length, condition + 1);
-            enablingStateCounts = Arrays.copyOf(enablingStateCounts, length);
-            isTaken = Arrays.copyOf(isTaken, length);
-            lastCountedState = Arrays.copyOf(lastCountedState, length);
+    void countEnabled(int conditionId, boolean staysInComponent) {
+        if (conditionId >= enablingStateCounts.length) {
+            int newLength = Math.max(2 * enablingStateCounts.length, conditionId + 1);
+            enablingStateCounts = Arrays.copyOf(enablingStateCounts, newLength);
+            isConditionTaken = Arrays.copyOf(isConditionTaken, newLength);
+            lastCountedStateByCondition = Arrays.copyOf(lastCountedStateByCondition, newLength);
         }
-        if (enablingStateCounts[condition] == 0) {
-            enabledConditions.push(condition);
+        if (enablingStateCounts[conditionId] == 0) {
+            enabledConditionIds.push(conditionId);
         }
-        if (lastCountedState[condition] != stateCount) {
-            lastCountedState[condition] = stateCount;
-            enablingStateCounts[condition]++;
+        if (lastCountedStateByCondition[conditionId] != stateCount) {
+            lastCountedStateByCondition[conditionId] = stateCount;
+            enablingStateCounts[conditionId]++;
         }
-        isTaken[condition] |= staysInComponent;
+        isConditionTaken[conditionId] |= staysInComponent;
     }
 
     /// Returns the number of conditions that are enabled in at least one state.
     int enabledConditionCount() {
-        return enabledConditions.size();
+        return enabledConditionIds.size();
     }
 
-    int enabledCondition(int i) {
-        return enabledConditions.get(i);
+    int enabledConditionAt(int i) {
+        return enabledConditionIds.get(i);
     }
 
-    boolean isTaken(int condition) {
-        return isTaken[condition];
+    boolean isTaken(int conditionId) {
+        return isConditionTaken[conditionId];
     }
 
-    boolean alwaysEnabled(int condition) {
-        return enablingStateCounts[condition] == stateCount;
+    boolean isAlwaysEnabled(int conditionId) {
+        return enablingStateCounts[conditionId] == stateCount;
     }
 }

@@ -7,15 +7,19 @@ import java.util.List;
 
 /// An explanation of why a reachability goal is never satisfied.
 ///
-/// @param goal the name of the goal
+/// @param goalName the name of the goal
 /// @param trace a path to the state that is closest to the goal
-/// @param steps the zero-based indices of the last transitions that made progress
-/// @param disabled the actions needed next, and why they are disabled in the last state; empty
-///   if no disabled action explains the failure
-public record GoalObstacle(String goal, Trace trace, List<Integer> steps, List<Disabled> disabled) {
+/// @param progressStepIndices the zero-based indices of the last transitions that made progress
+/// @param blockedActions the actions needed next, and why they are disabled in the last state;
+///     empty if no disabled action explains the failure
+public record GoalObstacle(
+        String goalName,
+        Trace trace,
+        List<Integer> progressStepIndices,
+        List<Disabled> blockedActions) {
 
     public GoalObstacle {
-        steps = List.copyOf(steps);
-        disabled = List.copyOf(disabled);
+        progressStepIndices = List.copyOf(progressStepIndices);
+        blockedActions = List.copyOf(blockedActions);
     }
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.Disabled;
-import dev.ironwright.explorer.analysis.Explanations;
+import dev.ironwright.explorer.analysis.DisabledActionExplainer;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Fairness;
@@ -14,35 +14,37 @@ import java.util.Optional;
 /// not, why. Not thread-safe.
 final class HelpfulStepQuery {
 
-    private final Tables tables;
-    private final List<Fairness> fairness;
-    private final Explanations explanations;
+    private final Tables transitionTables;
+    private final List<Fairness> fairnessAssumptions;
+    private final DisabledActionExplainer disabledStepExplainer;
     private final Row[] transitionRows;
 
-    HelpfulStepQuery(Tables tables) {
-        this.tables = tables;
-        fairness = tables.instance().setup().fairness();
-        explanations = new Explanations(tables);
-        transitionRows = new Row[tables.rowsAtMost()];
+    HelpfulStepQuery(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        fairnessAssumptions = transitionTables.instance().setup().fairness();
+        disabledStepExplainer = new DisabledActionExplainer(transitionTables);
+        transitionRows = new Row[transitionTables.rowsAtMost()];
     }
 
-    HelpfulStepStatus of(Helper helpfulStep, int[] state) {
-        boolean enabled = isEnabled(helpfulStep, state);
+    HelpfulStepStatus statusOf(Helper helpfulStep, int[] state) {
+        boolean isStepEnabled = isEnabled(helpfulStep, state);
         return new HelpfulStepStatus(
-                HelpfulSteps.text(helpfulStep),
-                HelpfulSteps.fairness(helpfulStep, fairness).map(HelpfulSteps::text),
-                enabled,
-                enabled ? List.of() : disabledReasons(helpfulStep, state));
+                HelpfulSteps.describe(helpfulStep),
+                HelpfulSteps.strongestCoveringFairness(helpfulStep, fairnessAssumptions)
+                        .map(HelpfulSteps::describe),
+                isStepEnabled,
+                isStepEnabled ? List.of() : disabledReasons(helpfulStep, state));
     }
 
     private boolean isEnabled(Helper helpfulStep, int[] state) {
-        int rowCount = tables.rowsOf(state, transitionRows);
-        for (int r = 0; r < rowCount; r++) {
-            var row = transitionRows[r];
-            for (int i = 0; i < row.moving(); i++) {
-                int step = row.moving(i);
-                if (tables.change(state, row, step) != 0
-                        && HelpfulSteps.isHelpfulStep(helpfulStep, row.event(step))) {
+        int rowCount = transitionTables.rowsOf(state, transitionRows);
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            var transitionRow = transitionRows[rowIndex];
+            for (int i = 0; i < transitionRow.moving(); i++) {
+                int transitionIndex = transitionRow.moving(i);
+                if (transitionTables.change(state, transitionRow, transitionIndex) != 0
+                        && HelpfulSteps.isHelpfulStep(
+                                helpfulStep, transitionRow.event(transitionIndex))) {
                     return true;
                 }
             }
@@ -52,24 +54,25 @@ final class HelpfulStepQuery {
 
     private List<String> disabledReasons(Helper helpfulStep, int[] state) {
         var reasons =
-                explanations.disabled(state).stream()
-                        .filter(each -> matches(helpfulStep, each))
+                disabledStepExplainer.disabledActions(state).stream()
+                        .filter(disabledAction -> matchesHelpfulStep(helpfulStep, disabledAction))
                         .map(Disabled::reason)
                         .distinct()
                         .toList();
-        return reasons.isEmpty() ? List.of(defaultReason(helpfulStep)) : reasons;
+        return reasons.isEmpty() ? List.of(defaultDisabledReason(helpfulStep)) : reasons;
     }
 
-    private static boolean matches(Helper helpfulStep, Disabled disabled) {
+    private static boolean matchesHelpfulStep(Helper helpfulStep, Disabled disabledAction) {
         return switch (helpfulStep) {
-            case Helper.Act(var action, var host) ->
-                    disabled.action().getClass() == action && disabled.host().equals(host);
-            case Helper.Deliver(var packet) -> disabled.packet().equals(Optional.of(packet));
+            case Helper.Act(var actionClass, var host) ->
+                    disabledAction.action().getClass() == actionClass
+                            && disabledAction.host().equals(host);
+            case Helper.Deliver(var packet) -> disabledAction.packet().equals(Optional.of(packet));
             case Helper.Pass _ -> false;
         };
     }
 
-    private static String defaultReason(Helper helpfulStep) {
+    private static String defaultDisabledReason(Helper helpfulStep) {
         return switch (helpfulStep) {
             case Helper.Act _ -> "the step would not change the state";
             case Helper.Deliver _ ->

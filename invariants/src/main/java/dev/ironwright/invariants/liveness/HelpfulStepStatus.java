@@ -5,14 +5,17 @@ import java.util.Optional;
 
 /// The status, in one state, of the step that a liveness proof relies on for progress.
 ///
-/// @param step a description such as `Grant of host0`
-/// @param fairness the fairness assumption that covers the step, if any
-/// @param enabled whether the step is enabled and changes the state
-/// @param reasons why the step is disabled, if it is
+/// @param stepDescription a description such as `Grant of host0`
+/// @param coveringFairness the fairness assumption that covers the step, if any
+/// @param isEnabled whether the step is enabled and changes the state
+/// @param disabledReasons why the step is disabled, if it is
 public record HelpfulStepStatus(
-        String step, Optional<String> fairness, boolean enabled, List<String> reasons) {
+        String stepDescription,
+        Optional<String> coveringFairness,
+        boolean isEnabled,
+        List<String> disabledReasons) {
 
     public HelpfulStepStatus {
-        reasons = List.copyOf(reasons);
+        disabledReasons = List.copyOf(disabledReasons);
     }
 }

@@ -21,37 +21,39 @@ final class HelpfulSteps {
 
     static boolean isHelpfulStep(Helper helpfulStep, Event event) {
         return switch (helpfulStep) {
-            case Helper.Act(var action, var host) ->
+            case Helper.Act(var actionClass, var host) ->
                     switch (event.step()) {
-                        case Step.Taken(var actor, var taken, var _, var _) ->
-                                taken.getClass() == action && host.equals(Optional.of(actor));
-                        case Step.Shared(var taken) -> taken.getClass() == action && host.isEmpty();
+                        case Step.Taken(var actingHost, var takenStep, var _, var _) ->
+                                takenStep.getClass() == actionClass
+                                        && host.equals(Optional.of(actingHost));
+                        case Step.Shared(var takenStep) ->
+                                takenStep.getClass() == actionClass && host.isEmpty();
                         case Step.Environmental _ -> false;
                     };
             case Helper.Deliver(var packet) ->
-                    event.step() instanceof Step.Taken taken
-                            && taken.received().equals(Optional.of(packet));
-            case Helper.Pass(var _, var clock) -> event.step().equals(new Step.Tick(clock));
+                    event.step() instanceof Step.Taken takenStep
+                            && takenStep.received().equals(Optional.of(packet));
+            case Helper.Pass(var _, var clockHost) -> event.step().equals(new Step.Tick(clockHost));
         };
     }
 
-    static String text(Helper helpfulStep) {
+    static String describe(Helper helpfulStep) {
         return switch (helpfulStep) {
-            case Helper.Act(var action, var host) ->
-                    action.getSimpleName()
+            case Helper.Act(var actionClass, var host) ->
+                    actionClass.getSimpleName()
                             + host.map(HostId::toString).map(" of "::concat).orElse("");
             case Helper.Deliver(var packet) -> "delivery of " + packet;
-            case Helper.Pass(var ticks, var clock) ->
-                    "at most %d ticks of %s".formatted(ticks, clock);
+            case Helper.Pass(var maxTicks, var clockHost) ->
+                    "at most %d ticks of %s".formatted(maxTicks, clockHost);
         };
     }
 
     /// Returns the reason why a link depends on the passage of time, if it does.
-    static Optional<String> timing(Helper helpfulStep) {
+    static Optional<String> timeDependenceReason(Helper helpfulStep) {
         return switch (helpfulStep) {
-            case Helper.Act(var action, var _) ->
-                    Records.components(action).stream()
-                                    .anyMatch(each -> each.getType() == Clock.class)
+            case Helper.Act(var actionClass, var _) ->
+                    Records.components(actionClass).stream()
+                                    .anyMatch(component -> component.getType() == Clock.class)
                             ? Optional.of("its step reads a clock")
                             : Optional.empty();
             case Helper.Deliver _ -> Optional.empty();
@@ -61,18 +63,20 @@ final class HelpfulSteps {
 
     /// Returns the strongest declared fairness assumption that forces a helpful step to be
     /// taken.
-    static Optional<Fairness> fairness(Helper helpfulStep, List<Fairness> declaredFairness) {
+    static Optional<Fairness> strongestCoveringFairness(
+            Helper helpfulStep, List<Fairness> declaredFairness) {
         return declaredFairness.stream()
-                .filter(each -> covers(each, helpfulStep))
-                .max((one, other) -> Boolean.compare(isStrong(one), isStrong(other)));
+                .filter(assumption -> coversHelpfulStep(assumption, helpfulStep))
+                .max((firstFairness, secondFairness) ->
+                        Boolean.compare(isStrong(firstFairness), isStrong(secondFairness)));
     }
 
-    private static boolean covers(Fairness declaredFairness, Helper helpfulStep) {
+    private static boolean coversHelpfulStep(Fairness declaredFairness, Helper helpfulStep) {
         return switch (helpfulStep) {
-            case Helper.Act(var action, var _) ->
+            case Helper.Act(var actionClass, var _) ->
                     switch (declaredFairness) {
-                        case Fairness.Weak(var type) -> type == action;
-                        case Fairness.Strong(var type) -> type == action;
+                        case Fairness.Weak(var fairActionClass) -> fairActionClass == actionClass;
+                        case Fairness.Strong(var fairActionClass) -> fairActionClass == actionClass;
                         // Another action of the group may be taken, or this one only in other
                         // states.
                         case Fairness.OneOf _ -> false;
@@ -91,7 +95,7 @@ final class HelpfulSteps {
     static boolean isStrong(Fairness declaredFairness) {
         return switch (declaredFairness) {
             case Fairness.Strong _, Fairness.Delivery _, Fairness.Clocks _ -> true;
-            case Fairness.OneOf oneOf -> oneOf.strong();
+            case Fairness.OneOf jointFairness -> jointFairness.strong();
             case Fairness.Weak _, Fairness.RoundRobin _, Fairness.Restart _, Fairness.Healing _ ->
                     false;
         };
@@ -99,17 +103,22 @@ final class HelpfulSteps {
 
     /// Describes the actions of a joint fairness declaration, and whether it applies only in
     /// some states.
-    static String names(Fairness.OneOf oneOf) {
-        var names = oneOf.actions().stream().map(Class::getSimpleName).collect(joining(" or "));
-        return oneOf.when().isPresent() ? names + " in some states" : names;
+    static String describeActions(Fairness.OneOf jointFairness) {
+        var actionNames =
+                jointFairness.actions().stream().map(Class::getSimpleName).collect(joining(" or "));
+        return jointFairness.when().isPresent() ? actionNames + " in some states" : actionNames;
     }
 
-    static String text(Fairness declaredFairness) {
+    static String describe(Fairness declaredFairness) {
         return switch (declaredFairness) {
-            case Fairness.Weak(var type) -> "weak fairness of " + type.getSimpleName();
-            case Fairness.Strong(var type) -> "strong fairness of " + type.getSimpleName();
-            case Fairness.OneOf oneOf ->
-                    (oneOf.strong() ? "strong" : "weak") + " fairness of " + names(oneOf);
+            case Fairness.Weak(var fairActionClass) ->
+                    "weak fairness of " + fairActionClass.getSimpleName();
+            case Fairness.Strong(var fairActionClass) ->
+                    "strong fairness of " + fairActionClass.getSimpleName();
+            case Fairness.OneOf jointFairness ->
+                    (jointFairness.strong() ? "strong" : "weak")
+                            + " fairness of "
+                            + describeActions(jointFairness);
             case Fairness.RoundRobin _ -> "round-robin scheduling";
             case Fairness.Delivery _ -> "fair delivery";
             case Fairness.Clocks _ -> "fair clocks";

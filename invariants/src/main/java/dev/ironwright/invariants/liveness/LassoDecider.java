@@ -26,97 +26,119 @@ import java.util.concurrent.Callable;
 /// for each binding of the claim's variables.
 final class LassoDecider {
 
-    private static final int PREMISE = 1;
-    private static final int CONCLUSION = 2;
+    private static final int PREMISE_BIT = 1;
+    private static final int CONCLUSION_BIT = 2;
 
-    private final StateGraph graph;
+    private final StateGraph stateGraph;
     private final FixedTuples bindingEnumerator;
 
-    LassoDecider(StateGraph graph) {
-        this.graph = graph;
-        bindingEnumerator = new FixedTuples(graph.tables());
+    LassoDecider(StateGraph stateGraph) {
+        this.stateGraph = stateGraph;
+        bindingEnumerator = new FixedTuples(stateGraph.transitionTables());
     }
 
     /// Decides a claim.
     ///
-    /// @param fairness the fairness assumptions
+    /// @param fairnessAssumptions the fairness assumptions
     /// @throws LivenessLimits.LimitReached if a limit is reached
-    ClaimResult decide(ClaimType type, List<Fairness> fairness) {
-        var bindings = bindingEnumerator.of(type, () -> LassoDecider::evaluatePredicates);
-        var notes = new ArrayList<String>();
-        boolean triggered = false;
-        var plan = graph.limits().plan();
-        try (var threads = new WorkerPool(graph.tables(), plan, () -> {})) {
-            for (var batch : Lists.partition(bindings, plan.workers())) {
-                var tasks =
-                        batch.stream()
-                                .<Callable<Search>>map(each -> () -> search(type, each, fairness))
+    LivenessClaimResult decide(ClaimType claimType, List<Fairness> fairnessAssumptions) {
+        var bindings = bindingEnumerator.of(claimType, () -> LassoDecider::evaluatePredicates);
+        var warnings = new ArrayList<String>();
+        boolean hasPendingObligation = false;
+        var searchPlan = stateGraph.limits().searchPlan();
+        try (var workerPool = new WorkerPool(stateGraph.transitionTables(), searchPlan, () -> {})) {
+            for (var bindingBatch : Lists.partition(bindings, searchPlan.workers())) {
+                var searchTasks =
+                        bindingBatch.stream()
+                                .<Callable<LassoSearchResult>>map(binding ->
+                                        () ->
+                                                searchForLasso(
+                                                        claimType, binding, fairnessAssumptions))
                                 .toList();
-                for (var search : threads.all(tasks)) {
-                    triggered |= search.triggered;
-                    if (search.lasso.isPresent()) {
-                        return violation(type, search.binding, search.lasso.get(), bindings.size());
+                for (var searchResult : workerPool.runAll(searchTasks)) {
+                    hasPendingObligation |= searchResult.hasPendingObligation;
+                    if (searchResult.lasso.isPresent()) {
+                        return violationResult(
+                                claimType,
+                                searchResult.binding,
+                                searchResult.lasso.get(),
+                                bindings.size());
                     }
                 }
             }
         }
         if (bindings.isEmpty()) {
-            notes.add("holds vacuously: it quantifies over an empty set");
-        } else if (!triggered) {
-            notes.add("holds trivially: its premise is never true while its conclusion is false");
+            warnings.add("holds vacuously: it quantifies over an empty set");
+        } else if (!hasPendingObligation) {
+            warnings.add(
+                    "holds trivially: its premise is never true while its conclusion is false");
         }
-        return new ClaimResult(type.name(), new LivenessVerdict.Holds(), bindings.size(), notes);
+        return new LivenessClaimResult(
+                claimType.name(), new LivenessVerdict.Holds(), bindings.size(), warnings);
     }
 
     /// Returns the states in which the claim would change its value after the last tick.
-    BitSet clockDependentStates(ClaimType type) {
-        var lastTick = graph.truncations().lastTick();
+    BitSet clockDependentStates(ClaimType claimType) {
+        var lastTick = stateGraph.truncations().lastTick();
         boolean readsClocks =
-                type.components().stream()
+                claimType.components().stream()
                         .anyMatch(it ->
                                 it instanceof Component.TheEnvironment
                                         || it instanceof Component.Abstraction);
         return lastTick.isPresent() && readsClocks
-                ? new LaterTicks(graph, lastTick.getAsInt())
+                ? new ClockBoundSampler(stateGraph, lastTick.getAsInt())
                         .statesThatChangeLater(
-                                bindingEnumerator.of(type, () -> LassoDecider::evaluatePredicates))
+                                bindingEnumerator.of(
+                                        claimType, () -> LassoDecider::evaluatePredicates))
                 : new BitSet();
     }
 
     /// The result of the lasso search for one binding of a claim's variables.
     ///
-    /// @param triggered whether the claim has a pending obligation in any state
-    private record Search(
-            FixedTuple binding, boolean triggered, Optional<LassoSearch.Found> lasso) {}
+    /// @param hasPendingObligation whether the claim has a pending obligation in any state
+    private record LassoSearchResult(
+            FixedTuple binding,
+            boolean hasPendingObligation,
+            Optional<LassoSearch.FoundLasso> lasso) {}
 
-    private Search search(ClaimType type, FixedTuple binding, List<Fairness> fairness) {
-        var pattern = violationPattern(type, binding);
-        boolean triggered = !pattern.from().isEmpty() && !pattern.visiting().isEmpty();
-        return new Search(binding, triggered, new LassoSearch(graph, fairness).find(pattern));
+    private LassoSearchResult searchForLasso(
+            ClaimType claimType, FixedTuple binding, List<Fairness> fairnessAssumptions) {
+        var pattern = violationPattern(claimType, binding);
+        boolean hasPendingObligation =
+                !pattern.triggerStates().isEmpty() && !pattern.acceptingStates().isEmpty();
+        return new LassoSearchResult(
+                binding,
+                hasPendingObligation,
+                new LassoSearch(stateGraph, fairnessAssumptions).findLasso(pattern));
     }
 
-    private ClaimResult violation(
-            ClaimType type, FixedTuple binding, LassoSearch.Found lasso, int bindingCount) {
-        var claim = binding.at(graph.state(lasso.state()));
-        return new ClaimResult(
-                type.name(),
-                new LivenessVerdict.Violated(claim, lasso.lasso()),
+    private LivenessClaimResult violationResult(
+            ClaimType claimType,
+            FixedTuple binding,
+            LassoSearch.FoundLasso foundLasso,
+            int bindingCount) {
+        var claim = binding.at(stateGraph.state(foundLasso.cycleStartIndex()));
+        return new LivenessClaimResult(
+                claimType.name(),
+                new LivenessVerdict.Violated(claim, foundLasso.lasso()),
                 bindingCount,
                 List.of());
     }
 
     /// Evaluates a claim's premise and conclusion in one state, and returns them as bit
     /// flags.
-    private static int evaluatePredicates(Claim claim, boolean packetsInFlight) {
+    private static int evaluatePredicates(Claim claim, boolean arePacketsInFlight) {
         return switch ((Temporal) claim) {
-            case LeadsTo temporal ->
-                    (packetsInFlight && temporal.from() ? PREMISE : 0)
-                            | (temporal.to() ? CONCLUSION : 0);
-            case AlwaysEventually temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
-            case EventuallyAlways temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
-            case Chain temporal ->
-                    (packetsInFlight && satisfiesAnyLink(temporal) ? PREMISE : 0)
-                            | (temporal.reached() ? CONCLUSION : 0);
+            case LeadsTo temporalClaim ->
+                    (arePacketsInFlight && temporalClaim.from() ? PREMISE_BIT : 0)
+                            | (temporalClaim.to() ? CONCLUSION_BIT : 0);
+            case AlwaysEventually temporalClaim ->
+                    PREMISE_BIT | (temporalClaim.holds() ? CONCLUSION_BIT : 0);
+            case EventuallyAlways temporalClaim ->
+                    PREMISE_BIT | (temporalClaim.holds() ? CONCLUSION_BIT : 0);
+            case Chain temporalClaim ->
+                    (arePacketsInFlight && satisfiesAnyLink(temporalClaim) ? PREMISE_BIT : 0)
+                            | (temporalClaim.reached() ? CONCLUSION_BIT : 0);
         };
     }
 
@@ -124,23 +146,24 @@ final class LassoDecider {
         return chain.links().stream().anyMatch(Link::in);
     }
 
-    private ViolationPattern violationPattern(ClaimType type, FixedTuple binding) {
-        boolean isEventuallyAlways = type.is(EventuallyAlways.class);
-        var triggerStates = new BitSet(graph.size());
-        var conclusionFalse = new BitSet(graph.size());
-        var state = new int[graph.tables().width()];
-        for (int stateIndex = 0; stateIndex < graph.size(); stateIndex++) {
-            graph.load(stateIndex, state);
-            int bits = binding.answer(state);
-            boolean conclusionHolds = (bits & CONCLUSION) != 0;
-            conclusionFalse.set(stateIndex, !conclusionHolds);
-            triggerStates.set(stateIndex, (bits & PREMISE) != 0 && !conclusionHolds);
+    private ViolationPattern violationPattern(ClaimType claimType, FixedTuple binding) {
+        boolean isEventuallyAlways = claimType.is(EventuallyAlways.class);
+        var triggerStates = new BitSet(stateGraph.size());
+        var conclusionFalseStates = new BitSet(stateGraph.size());
+        var state = new int[stateGraph.transitionTables().width()];
+        for (int stateIndex = 0; stateIndex < stateGraph.size(); stateIndex++) {
+            stateGraph.loadState(stateIndex, state);
+            int predicateBits = binding.answer(state);
+            boolean conclusionHolds = (predicateBits & CONCLUSION_BIT) != 0;
+            conclusionFalseStates.set(stateIndex, !conclusionHolds);
+            triggerStates.set(stateIndex, (predicateBits & PREMISE_BIT) != 0 && !conclusionHolds);
         }
         if (!isEventuallyAlways) {
-            return new ViolationPattern(triggerStates, conclusionFalse, conclusionFalse);
+            return new ViolationPattern(
+                    triggerStates, conclusionFalseStates, conclusionFalseStates);
         }
-        var allStates = new BitSet(graph.size());
-        allStates.set(0, graph.size());
-        return new ViolationPattern(allStates, allStates, conclusionFalse);
+        var allStates = new BitSet(stateGraph.size());
+        allStates.set(0, stateGraph.size());
+        return new ViolationPattern(allStates, allStates, conclusionFalseStates);
     }
 }

@@ -9,45 +9,45 @@ import java.util.Optional;
 /// Searches for a liveness counterexample: a path from an initial state to a fair cycle.
 final class LassoSearch {
 
-    private final StateGraph graph;
-    private final SuccessorBuffer successors;
-    private final FairnessConditions conditions;
+    private final StateGraph stateGraph;
+    private final SuccessorBuffer successorBuffer;
+    private final FairnessConditions fairnessConditions;
 
-    /// @param fairness the fairness assumptions
-    LassoSearch(StateGraph graph, List<Fairness> fairness) {
-        this.graph = graph;
-        successors = new SuccessorBuffer(graph);
-        conditions = new FairnessConditions(fairness);
+    /// @param fairnessAssumptions the fairness assumptions
+    LassoSearch(StateGraph stateGraph, List<Fairness> fairnessAssumptions) {
+        this.stateGraph = stateGraph;
+        successorBuffer = new SuccessorBuffer(stateGraph);
+        fairnessConditions = new FairnessConditions(fairnessAssumptions);
     }
 
     /// A liveness counterexample and the index of the state in which its cycle begins.
-    record Found(Lasso lasso, int state) {}
+    record FoundLasso(Lasso lasso, int cycleStartIndex) {}
 
     /// Returns a counterexample with a shortest stem, if there is one.
     ///
     /// @throws LivenessLimits.LimitReached if a limit is reached
-    Optional<Found> find(ViolationPattern violationPattern) {
-        if (violationPattern.from().isEmpty()) {
+    Optional<FoundLasso> findLasso(ViolationPattern violationPattern) {
+        if (violationPattern.triggerStates().isEmpty()) {
             return Optional.empty();
         }
-        var region = new ViolationRegion(graph, successors, violationPattern);
-        var states = region.states();
-        var fairComponentOf =
-                new FairComponents(successors, conditions, graph.size())
-                        .find(states, violationPattern.visiting());
-        for (int state : states) {
-            if (fairComponentOf[state] != 0) {
+        var violationRegion = new ViolationRegion(stateGraph, successorBuffer, violationPattern);
+        var regionStates = violationRegion.orderedStates();
+        var fairComponentByState =
+                new FairSccFinder(successorBuffer, fairnessConditions, stateGraph.size())
+                        .findFairComponents(regionStates, violationPattern.acceptingStates());
+        for (int stateIndex : regionStates) {
+            if (fairComponentByState[stateIndex] != 0) {
                 var cycle =
                         new FairCycleBuilder(
-                                        successors,
-                                        conditions,
-                                        fairComponentOf,
-                                        violationPattern.visiting())
-                                .from(state);
+                                        successorBuffer,
+                                        fairnessConditions,
+                                        fairComponentByState,
+                                        violationPattern.acceptingStates())
+                                .fairCycleThrough(stateIndex);
                 var lasso =
-                        new LassoTraces(graph, successors, conditions)
-                                .of(region.pathTo(state), cycle);
-                return Optional.of(new Found(lasso, state));
+                        new LassoTraceBuilder(stateGraph, successorBuffer, fairnessConditions)
+                                .buildLasso(violationRegion.pathTo(stateIndex), cycle);
+                return Optional.of(new FoundLasso(lasso, stateIndex));
             }
         }
         return Optional.empty();

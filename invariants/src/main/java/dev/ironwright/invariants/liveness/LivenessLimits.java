@@ -12,24 +12,24 @@ import java.util.function.Supplier;
 /// Enforces cancellation and the state, time and memory limits during liveness checking.
 final class LivenessLimits {
 
-    private final Plan plan;
-    private final Control control;
-    private final MemoryLimit memory;
+    private final Plan searchPlan;
+    private final Control searchControl;
+    private final MemoryLimit memoryLimit;
     private final long startNanos = System.nanoTime();
 
-    LivenessLimits(Plan plan, Control control) {
-        this.plan = plan;
-        this.control = control;
-        memory = new MemoryLimit(plan.storage().memory());
+    LivenessLimits(Plan searchPlan, Control searchControl) {
+        this.searchPlan = searchPlan;
+        this.searchControl = searchControl;
+        memoryLimit = new MemoryLimit(searchPlan.storage().memory());
     }
 
     /// Thrown to abort liveness checking when a limit is reached.
-    static final class LimitReached extends RuntimeException {
+    static final class LimitReachedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
         private final Limit limit;
 
-        LimitReached(Limit limit) {
+        LimitReachedException(Limit limit) {
             super(limit.toString(), null, false, false);
             this.limit = limit;
         }
@@ -39,28 +39,28 @@ final class LivenessLimits {
         }
     }
 
-    Plan plan() {
-        return plan;
+    Plan searchPlan() {
+        return searchPlan;
     }
 
     /// Returns the limit that has been reached, if any.
     ///
-    /// @param states the number of states found so far
-    Optional<Limit> exceeded(long states) {
-        if (!control.proceed()) {
+    /// @param stateCount the number of states found so far
+    Optional<Limit> exceededLimit(long stateCount) {
+        if (!searchControl.proceed()) {
             return Optional.of(Limit.CANCELLED);
         }
-        if (states >= plan.maxStates()) {
+        if (stateCount >= searchPlan.maxStates()) {
             return Optional.of(Limit.STATES);
         }
         if (isOutOfTime()) {
             return Optional.of(Limit.TIME);
         }
-        return memory.exceeded(0) ? Optional.of(Limit.MEMORY) : Optional.empty();
+        return memoryLimit.isExceeded(0) ? Optional.of(Limit.MEMORY) : Optional.empty();
     }
 
     private boolean isOutOfTime() {
-        return System.nanoTime() - startNanos > plan.maxTime().toNanos();
+        return System.nanoTime() - startNanos > searchPlan.maxTime().toNanos();
     }
 
     /// Runs work that checks the time limit and cancellation before each call into model code.
@@ -68,18 +68,19 @@ final class LivenessLimits {
     /// @throws LimitReached if that ends the work
     <T> T enforceDuring(Tables tables, Supplier<T> work) {
         return tables.invoker()
-                .runUnless(() -> control.stopped() || isOutOfTime(), work)
-                .orElseThrow(
-                        () -> new LimitReached(control.stopped() ? Limit.CANCELLED : Limit.TIME));
+                .runUnless(() -> searchControl.stopped() || isOutOfTime(), work)
+                .orElseThrow(() ->
+                        new LimitReachedException(
+                                searchControl.stopped() ? Limit.CANCELLED : Limit.TIME));
     }
 
     /// Aborts the current computation if a limit has been reached.
     ///
     /// @throws LimitReached if a limit has been reached
     void throwIfExceeded() {
-        exceeded(0)
+        exceededLimit(0)
                 .ifPresent(limit -> {
-                    throw new LimitReached(limit);
+                    throw new LimitReachedException(limit);
                 });
     }
 }

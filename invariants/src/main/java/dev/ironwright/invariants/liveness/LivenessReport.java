@@ -15,86 +15,106 @@ import java.util.Optional;
 /// The combined result of safety and liveness checking.
 ///
 /// @param report the search report, whose verdict also covers liveness
-/// @param claims the liveness results in name order; empty if liveness was not checked
-/// @param idle warnings about fairness assumptions whose steps are never enabled or always
-///   stutter
-/// @param obstacles an explanation for each unreachable goal
-/// @param broken the names of the claims violated at the end of the counterexample
-/// @param symbolic a trial that favours symbolic search, after an explicit search was stopped
+/// @param claimResults the liveness results in name order; empty if liveness was not checked
+/// @param fairnessWarnings warnings about fairness assumptions whose steps are never enabled or
+///     always stutter
+/// @param goalObstacles an explanation for each unreachable goal
+/// @param violatedClaimNames the names of the claims violated at the end of the counterexample
+/// @param symbolicTrial a trial that favours symbolic search, after an explicit search was stopped
 public record LivenessReport(
         Report report,
-        List<ClaimResult> claims,
-        List<String> idle,
-        List<GoalObstacle> obstacles,
-        List<String> broken,
-        Optional<SymbolicTrial> symbolic) {
+        List<LivenessClaimResult> claimResults,
+        List<String> fairnessWarnings,
+        List<GoalObstacle> goalObstacles,
+        List<String> violatedClaimNames,
+        Optional<SymbolicTrial> symbolicTrial) {
     /// Creates a report without a recommendation.
     public LivenessReport(
             Report report,
-            List<ClaimResult> claims,
-            List<String> idle,
-            List<GoalObstacle> obstacles,
-            List<String> broken) {
-        this(report, claims, idle, obstacles, broken, Optional.empty());
+            List<LivenessClaimResult> claimResults,
+            List<String> fairnessWarnings,
+            List<GoalObstacle> goalObstacles,
+            List<String> violatedClaimNames) {
+        this(
+                report,
+                claimResults,
+                fairnessWarnings,
+                goalObstacles,
+                violatedClaimNames,
+                Optional.empty());
     }
 
     /// Returns a copy that recommends symbolic search, if a limit stopped this search and a short
     /// trial shows that it helps.
-    public LivenessReport withSymbolicTrial(Control control) {
+    public LivenessReport withSymbolicTrial(Control searchControl) {
         return new LivenessReport(
-                report, claims, idle, obstacles, broken, SymbolicTrial.after(report, control));
+                report,
+                claimResults,
+                fairnessWarnings,
+                goalObstacles,
+                violatedClaimNames,
+                SymbolicTrial.runIfWorthwhile(report, searchControl));
     }
 
     /// Creates a report without unreached goals.
-    public LivenessReport(Report report, List<ClaimResult> claims, List<String> idle) {
-        this(report, claims, idle, List.of(), List.of());
+    public LivenessReport(
+            Report report, List<LivenessClaimResult> claimResults, List<String> fairnessWarnings) {
+        this(report, claimResults, fairnessWarnings, List.of(), List.of());
     }
 
     /// Returns a copy with another search report.
     public LivenessReport withReport(Report newReport) {
-        return new LivenessReport(newReport, claims, idle, obstacles, broken, symbolic);
+        return new LivenessReport(
+                newReport,
+                claimResults,
+                fairnessWarnings,
+                goalObstacles,
+                violatedClaimNames,
+                symbolicTrial);
     }
 
     /// Creates the result of a check without liveness, with explanations of its unreached
     /// goals and the claims that its counterexample violates.
     ///
-    /// @param execution the trace at whose end the search began, if any
-    public static LivenessReport of(Report report, Optional<Trace> execution, Control control) {
-        var obstacles =
-                report.verdict() instanceof Verdict.Unreached(var goals)
-                        ? GoalObstacles.of(
+    /// @param leadInTrace the trace at whose end the search began, if any
+    public static LivenessReport withoutLiveness(
+            Report report, Optional<Trace> leadInTrace, Control searchControl) {
+        var goalObstacles =
+                report.verdict() instanceof Verdict.Unreached(var unreachedGoalNames)
+                        ? UnreachedGoalExplainer.of(
                                 report.instance(),
-                                goals,
-                                execution,
+                                unreachedGoalNames,
+                                leadInTrace,
                                 report.plan().maxTime().minus(report.census().elapsed()),
-                                control)
+                                searchControl)
                         : List.<GoalObstacle>of();
-        var broken =
-                report.verdict() instanceof Verdict.Violated violated
+        var violatedClaimNames =
+                report.verdict() instanceof Verdict.Violated violation
                         ? new StateClaims(report.instance())
-                                .violations(violated.trace()).stream()
+                                .violations(violation.trace()).stream()
                                         .map(StateClaims.Violation::property)
                                         .toList()
                         : List.<String>of();
-        return new LivenessReport(report, List.of(), List.of(), obstacles, broken);
+        return new LivenessReport(report, List.of(), List.of(), goalObstacles, violatedClaimNames);
     }
 
     /// Returns the claims and goals that are undecided because the check ended early.
-    public List<String> undecided() {
+    public List<String> undecidedClaimNames() {
         var decidedNames = new ArrayList<>(report.goals().keySet());
-        if (report.verdict() instanceof Verdict.Unreached(var goals)) {
-            decidedNames.addAll(goals);
+        if (report.verdict() instanceof Verdict.Unreached(var unreachedGoalNames)) {
+            decidedNames.addAll(unreachedGoalNames);
         }
-        claims.stream()
-                .filter(claim -> !(claim.answer() instanceof LivenessVerdict.Undecided))
-                .forEach(claim -> decidedNames.add(claim.claim()));
+        claimResults.stream()
+                .filter(claimResult ->
+                        !(claimResult.verdict() instanceof LivenessVerdict.Undecided))
+                .forEach(claimResult -> decidedNames.add(claimResult.claimName()));
         return Undecided.of(report.instance().model(), decidedNames);
     }
 
     public LivenessReport {
-        claims = List.copyOf(claims);
-        idle = List.copyOf(idle);
-        obstacles = List.copyOf(obstacles);
-        broken = List.copyOf(broken);
+        claimResults = List.copyOf(claimResults);
+        fairnessWarnings = List.copyOf(fairnessWarnings);
+        goalObstacles = List.copyOf(goalObstacles);
+        violatedClaimNames = List.copyOf(violatedClaimNames);
     }
 }

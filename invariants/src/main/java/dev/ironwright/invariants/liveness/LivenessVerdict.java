@@ -12,14 +12,15 @@ public sealed interface LivenessVerdict {
 
     /// A fair behaviour violates the liveness claim.
     ///
-    /// @param tuple the claim's record, instantiated in the state where the lasso's cycle
+    /// @param claimInstance the claim's record, instantiated in the state where the lasso's cycle
     ///   begins
-    record Violated(Claim tuple, Lasso lasso) implements LivenessVerdict {}
+    record Violated(Claim claimInstance, Lasso lasso) implements LivenessVerdict {}
 
     /// The liveness claim holds, but a link of its proof chain is invalid.
     ///
-    /// @param tuple the claim's record, instantiated in the initial state
-    record Broken(Claim tuple, LinkReport link) implements LivenessVerdict {}
+    /// @param claimInstance the claim's record, instantiated in the initial state
+    record BrokenProofChain(Claim claimInstance, ProofLinkReport invalidLink)
+            implements LivenessVerdict {}
 
     /// A limit was reached before the liveness claim was decided.
     record Undecided(Verdict.Limit limit) implements LivenessVerdict {}
@@ -29,7 +30,7 @@ public sealed interface LivenessVerdict {
         return switch (this) {
             case Holds _ -> "holds";
             case Violated _ -> "liveness";
-            case Broken _ -> "broken-chain";
+            case BrokenProofChain _ -> "broken-chain";
             case Undecided _ -> "undecided";
         };
     }

@@ -3,8 +3,8 @@ package dev.ironwright.invariants.liveness;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.WorkerPool;
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -31,46 +31,47 @@ final class StateGraph {
 
     private static final int SLICES_PER_WORKER = 8;
 
-    private final Tables tables;
-    private final Monitor monitor;
+    private final Tables transitionTables;
+    private final Monitor constraintMonitor;
     private final LivenessLimits limits;
-    private final StateNumbers stateIndices = new StateNumbers();
-    private final List<Chunk> chunks = new ArrayList<>();
-    private int[] chunkStarts = new int[64];
-    private int[] parents = new int[1 << 10];
-    private int[] depths = new int[1 << 10];
-    private final Truncations truncations;
+    private final FingerprintIndexTable indexByFingerprint = new FingerprintIndexTable();
+    private final List<StateChunk> stateChunks = new ArrayList<>();
+    private int[] chunkStartIndices = new int[64];
+    private int[] parentIndices = new int[1 << 10];
+    private int[] depthByState = new int[1 << 10];
+    private final BoundTruncations truncations;
     private BitSet clockDependentStates = new BitSet();
     private Optional<Limit> reachedLimit = Optional.empty();
 
-    /// @param monitor evaluates the state constraints
-    StateGraph(Tables tables, Monitor monitor, LivenessLimits limits) {
-        this.tables = tables;
-        this.monitor = monitor;
+    /// @param constraintMonitor evaluates the state constraints
+    StateGraph(Tables transitionTables, Monitor constraintMonitor, LivenessLimits limits) {
+        this.transitionTables = transitionTables;
+        this.constraintMonitor = constraintMonitor;
         this.limits = limits;
-        truncations = new Truncations(tables);
+        truncations = new BoundTruncations(transitionTables);
     }
 
     /// Explores all reachable states, or stops at a limit, and returns this graph.
     StateGraph explore() {
         try {
-            return limits.enforceDuring(tables, this::addAllStates);
-        } catch (LivenessLimits.LimitReached e) {
+            return limits.enforceDuring(transitionTables, this::addAllStates);
+        } catch (LivenessLimits.LimitReachedException e) {
             reachedLimit = Optional.of(e.limit());
             return this;
         }
     }
 
     private StateGraph addAllStates() {
-        for (var state : tables.initial()) {
-            long fingerprint = tables.fingerprint(state);
-            if (!monitor.admits(Arrival.at(state))) {
-                truncations.prune(fingerprint, Arrival.at(state), monitor);
-            } else if (stateIndices.get(fingerprint) == StateNumbers.ABSENT) {
-                add(fingerprint, state, NO_STATE);
+        for (var state : transitionTables.initial()) {
+            long fingerprint = transitionTables.fingerprint(state);
+            if (!constraintMonitor.admits(Arrival.at(state))) {
+                truncations.recordPrunedState(fingerprint, Arrival.at(state), constraintMonitor);
+            } else if (indexByFingerprint.indexOf(fingerprint)
+                    == FingerprintIndexTable.ABSENT_INDEX) {
+                addState(fingerprint, state, NO_STATE);
             }
         }
-        try (var threads = new WorkerPool(tables, limits.plan(), () -> {})) {
+        try (var threads = new WorkerPool(transitionTables, limits.searchPlan(), () -> {})) {
             for (int from = 0; from < size() && reachedLimit.isEmpty(); ) {
                 int to =
                         Math.min(
@@ -78,10 +79,10 @@ final class StateGraph {
                                 from
                                         + STATES_PER_SLICE
                                                 * SLICES_PER_WORKER
-                                                * limits.plan().workers());
-                expand(from, to, threads);
+                                                * limits.searchPlan().workers());
+                expandRange(from, to, threads);
                 from = to;
-                reachedLimit = limits.exceeded(size());
+                reachedLimit = limits.exceededLimit(size());
             }
         }
         return this;
@@ -89,109 +90,127 @@ final class StateGraph {
 
     /// Expands a range of states in parallel, then numbers the new states in the order that a
     /// sequential search would.
-    private void expand(int from, int to, WorkerPool threads) {
-        var slices =
-                IntStream.iterate(from, first -> first < to, first -> first + STATES_PER_SLICE)
-                        .<Callable<NewStates>>mapToObj(first ->
+    private void expandRange(int fromIndex, int toIndex, WorkerPool workerPool) {
+        var sliceTasks =
+                IntStream.iterate(
+                                fromIndex,
+                                sliceStart -> sliceStart < toIndex,
+                                sliceStart -> sliceStart + STATES_PER_SLICE)
+                        .<Callable<NewStateCollector>>mapToObj(sliceStart ->
                                 () ->
-                                        new NewStates(this, monitor)
-                                                .expand(
-                                                        first,
-                                                        Math.min(to, first + STATES_PER_SLICE)))
+                                        new NewStateCollector(this, constraintMonitor)
+                                                .expandRange(
+                                                        sliceStart,
+                                                        Math.min(
+                                                                toIndex,
+                                                                sliceStart + STATES_PER_SLICE)))
                         .toList();
-        for (var slice : threads.all(slices)) {
+        for (var sliceResult : workerPool.runAll(sliceTasks)) {
 
-            for (var newState : slice.all()) {
-                if (stateIndices.get(newState.fingerprint()) == StateNumbers.ABSENT) {
-                    add(newState.fingerprint(), newState.state(), newState.parent());
+            for (var newState : sliceResult.discoveredStates()) {
+                if (indexByFingerprint.indexOf(newState.fingerprint())
+                        == FingerprintIndexTable.ABSENT_INDEX) {
+                    addState(newState.fingerprint(), newState.state(), newState.parentIndex());
                 }
             }
         }
     }
 
-    private void add(long fingerprint, int[] state, int parent) {
-        int stateIndex = stateIndices.size();
-        stateIndices.add(fingerprint);
-        if (stateIndex == parents.length) {
-            parents = Arrays.copyOf(parents, 2 * stateIndex);
-            depths = Arrays.copyOf(depths, 2 * stateIndex);
+    private void addState(long fingerprint, int[] state, int parentIndex) {
+        int stateIndex = indexByFingerprint.size();
+        indexByFingerprint.add(fingerprint);
+        if (stateIndex == parentIndices.length) {
+            parentIndices = Arrays.copyOf(parentIndices, 2 * stateIndex);
+            depthByState = Arrays.copyOf(depthByState, 2 * stateIndex);
         }
-        parents[stateIndex] = parent;
-        depths[stateIndex] = parent < 0 ? 0 : depths[parent] + 1;
-        int slots = tables.slots();
-        if (chunks.isEmpty() || !chunks.getLast().add(fingerprint, 0, state, slots)) {
+        parentIndices[stateIndex] = parentIndex;
+        depthByState[stateIndex] = parentIndex < 0 ? 0 : depthByState[parentIndex] + 1;
+        int slotCount = transitionTables.slots();
+        if (stateChunks.isEmpty()
+                || !stateChunks.getLast().tryAddState(fingerprint, 0, state, slotCount)) {
             var layout =
-                    chunks.isEmpty() ? new PackedLayout(new int[0]) : chunks.getLast().layout();
-            chunks.add(new Chunk(chunks.size(), layout.widenedFor(state, slots, 0)));
-            if (chunks.size() > chunkStarts.length) {
-                chunkStarts = Arrays.copyOf(chunkStarts, 2 * chunkStarts.length);
+                    stateChunks.isEmpty()
+                            ? new PackedLayout(new int[0])
+                            : stateChunks.getLast().layout();
+            stateChunks.add(
+                    new StateChunk(stateChunks.size(), layout.widenedFor(state, slotCount, 0)));
+            if (stateChunks.size() > chunkStartIndices.length) {
+                chunkStartIndices = Arrays.copyOf(chunkStartIndices, 2 * chunkStartIndices.length);
             }
-            chunkStarts[chunks.size() - 1] = stateIndex;
-            if (!chunks.getLast().add(fingerprint, 0, state, slots)) {
+            chunkStartIndices[stateChunks.size() - 1] = stateIndex;
+            if (!stateChunks.getLast().tryAddState(fingerprint, 0, state, slotCount)) {
                 throw new IllegalStateException(
                         "a state does not fit the packed layout that was widened for it");
             }
         }
     }
 
-    private int chunkOf(int stateIndex) {
-        int searchResult = Arrays.binarySearch(chunkStarts, 0, chunks.size(), stateIndex);
+    private int chunkIndexOf(int stateIndex) {
+        int searchResult =
+                Arrays.binarySearch(chunkStartIndices, 0, stateChunks.size(), stateIndex);
         return searchResult >= 0 ? searchResult : -searchResult - 2;
     }
 
     /// Unpacks a state into the given vector.
-    void load(int stateIndex, int[] stateVector) {
-        int chunk = chunkOf(stateIndex);
-        chunks.get(chunk).get(stateIndex - chunkStarts[chunk], stateVector, tables.slots());
+    void loadState(int stateIndex, int[] stateVector) {
+        int chunkIndex = chunkIndexOf(stateIndex);
+        stateChunks
+                .get(chunkIndex)
+                .unpackState(
+                        stateIndex - chunkStartIndices[chunkIndex],
+                        stateVector,
+                        transitionTables.slots());
     }
 
     long fingerprint(int stateIndex) {
-        int chunk = chunkOf(stateIndex);
-        return chunks.get(chunk).fingerprint(stateIndex - chunkStarts[chunk]);
+        int chunkIndex = chunkIndexOf(stateIndex);
+        return stateChunks.get(chunkIndex).fingerprint(stateIndex - chunkStartIndices[chunkIndex]);
     }
 
     /// Returns a state as a new vector.
     int[] state(int stateIndex) {
-        var state = new int[tables.width()];
-        load(stateIndex, state);
+        var state = new int[transitionTables.width()];
+        loadState(stateIndex, state);
         return state;
     }
 
     /// Returns the index of the state with this fingerprint, or -1 if a constraint pruned it.
-    int number(long fingerprint) {
-        return stateIndices.get(fingerprint);
+    int indexOfFingerprint(long fingerprint) {
+        return indexByFingerprint.indexOf(fingerprint);
     }
 
     int size() {
-        return stateIndices.size();
+        return indexByFingerprint.size();
     }
 
     /// Returns the predecessor on a shortest path to a state, or -1 for an initial state.
-    int parent(int stateIndex) {
-        return parents[stateIndex];
+    int parentIndex(int stateIndex) {
+        return parentIndices[stateIndex];
     }
 
     /// Returns a shortest path from an initial state.
     List<Integer> pathTo(int stateIndex) {
         var path = new ArrayList<Integer>();
-        for (int current = stateIndex; current >= 0; current = parents[current]) {
-            path.addFirst(current);
+        for (int currentIndex = stateIndex;
+                currentIndex >= 0;
+                currentIndex = parentIndices[currentIndex]) {
+            path.addFirst(currentIndex);
         }
         return path;
     }
 
     /// Returns the number of steps on a shortest path to a state.
     int depth(int stateIndex) {
-        return depths[stateIndex];
+        return depthByState[stateIndex];
     }
 
-    Truncations truncations() {
+    BoundTruncations truncations() {
         return truncations;
     }
 
     /// Sets the states in which the claim being decided would change after the last tick.
-    void setClockDependentStates(BitSet states) {
-        clockDependentStates = states;
+    void setClockDependentStates(BitSet stateSet) {
+        clockDependentStates = stateSet;
     }
 
     boolean isClockDependent(int stateIndex) {
@@ -207,7 +226,7 @@ final class StateGraph {
         return limits;
     }
 
-    Tables tables() {
-        return tables;
+    Tables transitionTables() {
+        return transitionTables;
     }
 }

@@ -10,96 +10,109 @@ import java.util.function.Consumer;
 /// A reusable buffer of the non-stuttering transitions of one state. Not thread-safe.
 final class SuccessorBuffer {
 
-    private static final int LIMIT_CHECK_MASK = (1 << 14) - 1;
+    private static final int LIMIT_CHECK_INTERVAL_MASK = (1 << 14) - 1;
 
-    private final StateGraph graph;
-    private final Tables tables;
+    private final StateGraph stateGraph;
+    private final Tables transitionTables;
     private final Row[] transitionRows;
-    private final int[] state;
-    private int[] targets = new int[32];
+    private final int[] loadedState;
+    private int[] targetIndices = new int[32];
     private Event[] events = new Event[32];
-    private int count;
+    private int successorCount;
     private int loadCount;
 
-    SuccessorBuffer(StateGraph graph) {
-        this.graph = graph;
-        tables = graph.tables();
-        transitionRows = new Row[tables.rowsAtMost()];
-        state = new int[tables.width()];
+    SuccessorBuffer(StateGraph stateGraph) {
+        this.stateGraph = stateGraph;
+        transitionTables = stateGraph.transitionTables();
+        transitionRows = new Row[transitionTables.rowsAtMost()];
+        loadedState = new int[transitionTables.width()];
     }
 
     /// Loads the transitions of a state, and returns their number.
     ///
     /// @throws LivenessLimits.LimitReached if a limit is reached
-    int of(int stateIndex) {
-        if ((++loadCount & LIMIT_CHECK_MASK) == 0) {
-            graph.limits().throwIfExceeded();
+    int loadSuccessors(int stateIndex) {
+        if ((++loadCount & LIMIT_CHECK_INTERVAL_MASK) == 0) {
+            stateGraph.limits().throwIfExceeded();
         }
-        graph.load(stateIndex, state);
-        long fingerprint = graph.fingerprint(stateIndex);
-        count = 0;
-        int rowCount = tables.rowsOf(state, transitionRows);
-        for (int r = 0; r < rowCount; r++) {
-            var row = transitionRows[r];
-            for (int i = 0; i < row.moving(); i++) {
-                long fingerprintDelta = tables.change(state, row, row.moving(i));
+        stateGraph.loadState(stateIndex, loadedState);
+        long fingerprint = stateGraph.fingerprint(stateIndex);
+        successorCount = 0;
+        int rowCount = transitionTables.rowsOf(loadedState, transitionRows);
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            var transitionRow = transitionRows[rowIndex];
+            for (int i = 0; i < transitionRow.moving(); i++) {
+                long fingerprintDelta =
+                        transitionTables.change(
+                                loadedState, transitionRow, transitionRow.moving(i));
                 if (fingerprintDelta != 0) {
-                    int target = graph.number(fingerprint + fingerprintDelta);
-                    if (target >= 0
-                            || !graph.truncations().isImpossible(fingerprint + fingerprintDelta)) {
-                        add(target, row.event(row.moving(i)));
+                    int targetIndex = stateGraph.indexOfFingerprint(fingerprint + fingerprintDelta);
+                    if (targetIndex >= 0
+                            || !stateGraph
+                                    .truncations()
+                                    .isExcludedByAssumption(fingerprint + fingerprintDelta)) {
+                        addSuccessor(targetIndex, transitionRow.event(transitionRow.moving(i)));
                     }
                 }
             }
         }
-        if (graph.truncations().mayRemoveSteps()) {
+        if (stateGraph.truncations().mayRemoveSteps()) {
             addTruncatedSteps(stateIndex, rowCount);
         }
-        return count;
+        return successorCount;
     }
 
     private void addTruncatedSteps(int stateIndex, int rowCount) {
-        for (int r = 0; r < rowCount; r++) {
-            graph.truncations().removedFrom(transitionRows[r]).forEach(event -> add(-1, event));
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            stateGraph
+                    .truncations()
+                    .stepsRemovedFrom(transitionRows[rowIndex])
+                    .forEach(event -> addSuccessor(-1, event));
         }
-        if (graph.isClockDependent(stateIndex)) {
-            graph.truncations().ticks().forEach(event -> add(-1, event));
+        if (stateGraph.isClockDependent(stateIndex)) {
+            stateGraph
+                    .truncations()
+                    .tickEventsPastBound()
+                    .forEach(event -> addSuccessor(-1, event));
         }
     }
 
-    /// Passes each stuttering step of a state, which [#of] omits, to the consumer.
+    /// Passes each stuttering step of a state, which [#loadSuccessors] omits, to the consumer.
     void forEachStutteringStep(int stateIndex, Consumer<Event> consumer) {
-        graph.load(stateIndex, state);
-        int rowCount = tables.rowsOf(state, transitionRows);
-        for (int r = 0; r < rowCount; r++) {
-            for (int t = 0; t < transitionRows[r].size(); t++) {
-                if (tables.change(state, transitionRows[r], t) == 0) {
-                    consumer.accept(transitionRows[r].event(t));
+        stateGraph.loadState(stateIndex, loadedState);
+        int rowCount = transitionTables.rowsOf(loadedState, transitionRows);
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int transitionIndex = 0;
+                    transitionIndex < transitionRows[rowIndex].size();
+                    transitionIndex++) {
+                if (transitionTables.change(loadedState, transitionRows[rowIndex], transitionIndex)
+                        == 0) {
+                    consumer.accept(transitionRows[rowIndex].event(transitionIndex));
                 }
             }
         }
     }
 
-    private void add(int target, Event event) {
-        if (count == targets.length) {
-            targets = Arrays.copyOf(targets, 2 * count);
-            events = Arrays.copyOf(events, 2 * count);
+    private void addSuccessor(int targetIndex, Event event) {
+        if (successorCount == targetIndices.length) {
+            targetIndices = Arrays.copyOf(targetIndices, 2 * successorCount);
+            events = Arrays.copyOf(events, 2 * successorCount);
         }
-        targets[count] = target;
-        events[count++] = event;
+        targetIndices[successorCount] = targetIndex;
+        events[successorCount++] = event;
     }
 
     /// Returns the target state of a transition, or -1 if a bound removes it.
-    int target(int i) {
-        return targets[i];
+    int targetIndex(int i) {
+        return targetIndices[i];
     }
 
     Event event(int i) {
         return events[i];
     }
 
-    /// Returns the loaded state, which the next call of [#of] overwrites.
-    int[] state() {
-        return state;
+    /// Returns the loaded state, which the next call of [#loadSuccessors] overwrites.
+    int[] loadedState() {
+        return loadedState;
     }
 }

@@ -6,37 +6,43 @@ import java.util.BitSet;
 import java.util.List;
 
 /// The states that a liveness counterexample can visit after the claim is triggered: those
-/// reachable from [ViolationPattern#from] without leaving [ViolationPattern#within]. They are
-/// ordered by the length of the shortest such path from an initial state.
+/// reachable from [ViolationPattern#triggerStates] without leaving
+/// [ViolationPattern#allowedStates]. They are ordered by the length of the shortest such path
+/// from an initial state.
 final class ViolationRegion {
 
     private static final int NO_PARENT = -1;
-    private static final int UNSEEN = -2;
+    private static final int UNVISITED = -2;
 
-    private final StateGraph graph;
-    private final int[] parents;
+    private final StateGraph stateGraph;
+    private final int[] parentIndices;
     private int[] orderedStates = new int[1 << 10];
-    private int size;
+    private int stateCount;
 
     ViolationRegion(
-            StateGraph graph, SuccessorBuffer successors, ViolationPattern violationPattern) {
-        this.graph = graph;
-        parents = new int[graph.size()];
-        Arrays.fill(parents, UNSEEN);
-        var startsByDepth = byDepth(violationPattern.from());
+            StateGraph stateGraph,
+            SuccessorBuffer successorBuffer,
+            ViolationPattern violationPattern) {
+        this.stateGraph = stateGraph;
+        parentIndices = new int[stateGraph.size()];
+        Arrays.fill(parentIndices, UNVISITED);
+        var triggerStatesByDepth = groupByDepth(violationPattern.triggerStates());
         int depth = 0;
-        int cursor = 0;
-        while (cursor < size || depth < startsByDepth.size()) {
-            if (depth < startsByDepth.size()) {
-                startsByDepth.get(depth).stream().forEach(state -> add(state, NO_PARENT));
+        int queuePosition = 0;
+        while (queuePosition < stateCount || depth < triggerStatesByDepth.size()) {
+            if (depth < triggerStatesByDepth.size()) {
+                triggerStatesByDepth.get(depth).stream()
+                        .forEach(stateIndex -> addIfUnvisited(stateIndex, NO_PARENT));
             }
-            for (int end = size; cursor < end; cursor++) {
-                int state = orderedStates[cursor];
-                int successorCount = successors.of(state);
-                for (int s = 0; s < successorCount; s++) {
-                    int target = successors.target(s);
-                    if (target >= 0 && violationPattern.within().get(target)) {
-                        add(target, state);
+            for (int depthEndPosition = stateCount;
+                    queuePosition < depthEndPosition;
+                    queuePosition++) {
+                int stateIndex = orderedStates[queuePosition];
+                int successorCount = successorBuffer.loadSuccessors(stateIndex);
+                for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
+                    int targetIndex = successorBuffer.targetIndex(successorIndex);
+                    if (targetIndex >= 0 && violationPattern.allowedStates().get(targetIndex)) {
+                        addIfUnvisited(targetIndex, stateIndex);
                     }
                 }
             }
@@ -44,41 +50,41 @@ final class ViolationRegion {
         }
     }
 
-    private List<BitSet> byDepth(BitSet from) {
-        var startsByDepth = new ArrayList<BitSet>();
-        from.stream()
-                .forEach(state -> {
-                    while (startsByDepth.size() <= graph.depth(state)) {
-                        startsByDepth.add(new BitSet());
+    private List<BitSet> groupByDepth(BitSet triggerStates) {
+        var triggerStatesByDepth = new ArrayList<BitSet>();
+        triggerStates.stream()
+                .forEach(stateIndex -> {
+                    while (triggerStatesByDepth.size() <= stateGraph.depth(stateIndex)) {
+                        triggerStatesByDepth.add(new BitSet());
                     }
-                    startsByDepth.get(graph.depth(state)).set(state);
+                    triggerStatesByDepth.get(stateGraph.depth(stateIndex)).set(stateIndex);
                 });
-        return startsByDepth;
+        return triggerStatesByDepth;
     }
 
-    private void add(int state, int from) {
-        if (parents[state] == UNSEEN) {
-            parents[state] = from;
-            if (size == orderedStates.length) {
-                orderedStates = Arrays.copyOf(orderedStates, 2 * size);
+    private void addIfUnvisited(int stateIndex, int parentIndex) {
+        if (parentIndices[stateIndex] == UNVISITED) {
+            parentIndices[stateIndex] = parentIndex;
+            if (stateCount == orderedStates.length) {
+                orderedStates = Arrays.copyOf(orderedStates, 2 * stateCount);
             }
-            orderedStates[size++] = state;
+            orderedStates[stateCount++] = stateIndex;
         }
     }
 
-    int[] states() {
-        return Arrays.copyOf(orderedStates, size);
+    int[] orderedStates() {
+        return Arrays.copyOf(orderedStates, stateCount);
     }
 
     /// Returns a shortest path from an initial state to a state of the region.
-    List<Integer> pathTo(int state) {
+    List<Integer> pathTo(int stateIndex) {
         var path = new ArrayList<Integer>();
-        int cursor = state;
-        for (; parents[cursor] >= 0; cursor = parents[cursor]) {
-            path.addFirst(cursor);
+        int currentIndex = stateIndex;
+        for (; parentIndices[currentIndex] >= 0; currentIndex = parentIndices[currentIndex]) {
+            path.addFirst(currentIndex);
         }
-        for (; cursor >= 0; cursor = graph.parent(cursor)) {
-            path.addFirst(cursor);
+        for (; currentIndex >= 0; currentIndex = stateGraph.parentIndex(currentIndex)) {
+            path.addFirst(currentIndex);
         }
         return path;
     }

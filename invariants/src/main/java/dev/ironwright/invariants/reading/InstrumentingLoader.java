@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The copy links only to itself and to libraries that are known to access a record through its
 /// methods. Any other class fails to load, so no read can go unrecorded.
 final class InstrumentingLoader extends ClassLoader {
-    private static final List<String> SHARED_PACKAGES =
+    private static final List<String> UNINSTRUMENTED_PACKAGES =
             List.of(
                     "java.",
                     "com.google.common.",
@@ -29,12 +29,12 @@ final class InstrumentingLoader extends ClassLoader {
 
     private final ClassLoader modelLoader;
     private final ClassFile classFile;
-    private final Map<Class<?>, Map<String, Field>> fields = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Map<String, Field>> fieldsByRecordClass = new ConcurrentHashMap<>();
     final ReadRecorder recorder = new ReadRecorder();
 
-    InstrumentingLoader(Class<?> model) {
-        super("reading", model.getClassLoader());
-        this.modelLoader = model.getClassLoader();
+    InstrumentingLoader(Class<?> modelClass) {
+        super("reading", modelClass.getClassLoader());
+        this.modelLoader = modelClass.getClassLoader();
         classFile =
                 ClassFile.of(
                         ClassHierarchyResolverOption.of(
@@ -45,13 +45,13 @@ final class InstrumentingLoader extends ClassLoader {
     }
 
     /// Returns true if values of this class must be converted before the copy can use them.
-    boolean copies(Class<?> type) {
-        return !isShared(type.getName());
+    boolean isInstrumented(Class<?> type) {
+        return !isLibraryClass(type.getName());
     }
 
-    private static boolean isShared(String name) {
-        for (var prefix : SHARED_PACKAGES) {
-            if (name.startsWith(prefix)) {
+    private static boolean isLibraryClass(String className) {
+        for (var prefix : UNINSTRUMENTED_PACKAGES) {
+            if (className.startsWith(prefix)) {
                 return true;
             }
         }
@@ -60,59 +60,63 @@ final class InstrumentingLoader extends ClassLoader {
 
     /// Returns the field of a record component, or null if there is none. An accessor would not
     /// do, because it may be overridden.
-    @Nullable Field field(Class<?> record, String component) {
-        return fields.computeIfAbsent(record, InstrumentingLoader::fields).get(component);
+    @Nullable Field componentField(Class<?> recordClass, String componentName) {
+        return fieldsByRecordClass
+                .computeIfAbsent(recordClass, InstrumentingLoader::fieldsByName)
+                .get(componentName);
     }
 
-    private static Map<String, Field> fields(Class<?> record) {
+    private static Map<String, Field> fieldsByName(Class<?> recordClass) {
         var fieldsByName = new HashMap<String, Field>();
-        ReadRecorder.fieldsOf(record).forEach(field -> fieldsByName.put(field.getName(), field));
+        ReadRecorder.fieldsOf(recordClass)
+                .forEach(field -> fieldsByName.put(field.getName(), field));
         return fieldsByName;
     }
 
     /// Returns the instrumented copy of a class of the model.
-    Class<?> copyOf(Class<?> type) {
-        if (!copies(type)) {
-            throw new UnreadableException("the class is in a library package: " + type);
+    Class<?> instrumentedCopyOf(Class<?> type) {
+        if (!isInstrumented(type)) {
+            throw new ReadTrackingException("the class is in a library package: " + type);
         }
         try {
             return loadClass(type.getName());
         } catch (ClassNotFoundException e) {
-            throw new UnreadableException("the class cannot be instrumented: " + type, e);
+            throw new ReadTrackingException("the class cannot be instrumented: " + type, e);
         }
     }
 
     @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (name.equals(ReadRecorder.class.getName())) {
+    protected Class<?> loadClass(String className, boolean resolve) throws ClassNotFoundException {
+        if (className.equals(ReadRecorder.class.getName())) {
             return ReadRecorder.class;
         }
-        if (isShared(name)) {
-            return super.loadClass(name, resolve);
+        if (isLibraryClass(className)) {
+            return super.loadClass(className, resolve);
         }
-        synchronized (getClassLoadingLock(name)) {
-            var loadedClass = findLoadedClass(name);
+        synchronized (getClassLoadingLock(className)) {
+            var loadedClass = findLoadedClass(className);
             if (loadedClass != null) {
                 return loadedClass;
             }
-            var bytes = ReadInstrumentation.apply(classFile, bytecodeOf(name));
-            return defineClass(name, bytes, 0, bytes.length);
+            var instrumentedBytes =
+                    ReadInstrumentation.instrumentClass(classFile, bytecodeOf(className));
+            return defineClass(className, instrumentedBytes, 0, instrumentedBytes.length);
         }
     }
 
-    private byte[] bytecodeOf(String name) throws ClassNotFoundException {
+    private byte[] bytecodeOf(String className) throws ClassNotFoundException {
         // The copy must iterate and overflow like the class that the loader defined.
-        var path = name.replace('.', '/');
-        var rewrittenClassFile = modelLoader.getResourceAsStream(path + ".rewritten");
-        try (var bytes =
-                rewrittenClassFile != null
-                        ? rewrittenClassFile
+        var path = className.replace('.', '/');
+        var rewrittenClassStream = modelLoader.getResourceAsStream(path + ".rewritten");
+        try (var classFileStream =
+                rewrittenClassStream != null
+                        ? rewrittenClassStream
                         : modelLoader.getResourceAsStream(path + ".class")) {
-            if (bytes == null
-                    || !modelLoader.equals(modelLoader.loadClass(name).getClassLoader())) {
-                throw new ClassNotFoundException(name);
+            if (classFileStream == null
+                    || !modelLoader.equals(modelLoader.loadClass(className).getClassLoader())) {
+                throw new ClassNotFoundException(className);
             }
-            return bytes.readAllBytes();
+            return classFileStream.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

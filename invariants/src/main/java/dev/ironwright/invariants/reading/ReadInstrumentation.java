@@ -25,16 +25,16 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.regex.Pattern;
 
-/// Rewrites a class so that it reports to [ReadRecorder] every field that it reads, and every operation
-/// whose result those reads do not determine.
+/// Rewrites a class so that it reports to [ReadRecorder] every field that it reads, and every
+/// operation whose result those reads do not determine.
 final class ReadInstrumentation {
-    private static final ClassDesc RECORDER = ClassDesc.of(ReadRecorder.class.getName());
+    private static final ClassDesc RECORDER_CLASS = ClassDesc.of(ReadRecorder.class.getName());
     private static final MethodTypeDesc READ_DESCRIPTOR =
             MethodTypeDesc.of(CD_void, CD_Object, CD_String);
     private static final MethodTypeDesc ALL_READ_DESCRIPTOR = MethodTypeDesc.of(CD_void, CD_Object);
     private static final MethodTypeDesc COMPARED_DESCRIPTOR =
             MethodTypeDesc.of(CD_int, CD_Object, CD_Object);
-    private static final MethodTypeDesc BY_IDENTITY_DESCRIPTOR =
+    private static final MethodTypeDesc IDENTITY_CHECK_DESCRIPTOR =
             MethodTypeDesc.of(CD_void, CD_Object, CD_Object, CD_Class);
     private static final MethodTypeDesc UNTRACKED_DESCRIPTOR = MethodTypeDesc.of(CD_void, CD_Class);
 
@@ -48,19 +48,20 @@ final class ReadInstrumentation {
     private final ClassDesc instrumentedClass;
     private final boolean isRecord;
 
-    private ReadInstrumentation(ClassModel type) {
-        instrumentedClass = type.thisClass().asSymbol();
+    private ReadInstrumentation(ClassModel classModel) {
+        instrumentedClass = classModel.thisClass().asSymbol();
         isRecord =
-                type.superclass()
+                classModel
+                        .superclass()
                         .filter(it -> it.asInternalName().equals("java/lang/Record"))
                         .isPresent();
     }
 
-    static byte[] apply(ClassFile file, byte[] classBytes) {
-        var type = file.parse(classBytes);
-        var instrumentation = new ReadInstrumentation(type);
-        return file.transformClass(
-                type,
+    static byte[] instrumentClass(ClassFile classFile, byte[] classBytes) {
+        var classModel = classFile.parse(classBytes);
+        var instrumentation = new ReadInstrumentation(classModel);
+        return classFile.transformClass(
+                classModel,
                 (builder, element) -> {
                     if (element instanceof MethodModel method) {
                         builder.transformMethod(method, instrumentation.transformFor(method));
@@ -75,11 +76,11 @@ final class ReadInstrumentation {
             if (methodElement instanceof CodeModel code) {
                 builder.withCode(codeBuilder -> {
                     if (isRecord) {
-                        instrumentEntry(method, codeBuilder);
+                        instrumentMethodEntry(method, codeBuilder);
                     }
-                    for (var each : code) {
-                        instrument(each, codeBuilder);
-                        codeBuilder.with(each);
+                    for (var codeElement : code) {
+                        instrumentInstruction(codeElement, codeBuilder);
+                        codeBuilder.with(codeElement);
                     }
                 });
             } else {
@@ -88,17 +89,18 @@ final class ReadInstrumentation {
         };
     }
 
-    private void instrument(CodeElement element, CodeBuilder codeBuilder) {
-        if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETFIELD) {
+    private void instrumentInstruction(CodeElement element, CodeBuilder codeBuilder) {
+        if (element instanceof FieldInstruction fieldInstruction
+                && fieldInstruction.opcode() == Opcode.GETFIELD) {
             codeBuilder
                     .dup()
-                    .loadConstant(field.name().stringValue())
-                    .invokestatic(RECORDER, "read", READ_DESCRIPTOR);
+                    .loadConstant(fieldInstruction.name().stringValue())
+                    .invokestatic(RECORDER_CLASS, "read", READ_DESCRIPTOR);
         } else if (comparesReferences(element)) {
             codeBuilder
                     .dup2()
                     .loadConstant(instrumentedClass)
-                    .invokestatic(RECORDER, "comparedByIdentity", BY_IDENTITY_DESCRIPTOR);
+                    .invokestatic(RECORDER_CLASS, "comparedByIdentity", IDENTITY_CHECK_DESCRIPTOR);
         } else if (element instanceof InvokeInstruction call
                 && call.owner().asSymbol().displayName().equals(StableSet.class.getSimpleName())
                 && call.name().equalsString("ordered")) {
@@ -107,7 +109,7 @@ final class ReadInstrumentation {
         } else if (isUntrackable(element)) {
             codeBuilder
                     .loadConstant(instrumentedClass)
-                    .invokestatic(RECORDER, "untracked", UNTRACKED_DESCRIPTOR);
+                    .invokestatic(RECORDER_CLASS, "untracked", UNTRACKED_DESCRIPTOR);
         }
     }
 
@@ -129,26 +131,28 @@ final class ReadInstrumentation {
         };
     }
 
-    private static boolean isUntrackable(ClassDesc owner, String method) {
-        return UNTRACKABLE_METHODS.matcher(owner.descriptorString() + method).lookingAt();
+    private static boolean isUntrackable(ClassDesc owner, String methodName) {
+        return UNTRACKABLE_METHODS.matcher(owner.descriptorString() + methodName).lookingAt();
     }
 
     /// Inserts a call to the read recorder at the start of a record's `equals`, `hashCode` or
     /// `toString`. These compiler-generated methods read all fields, but contain no `getfield`
     /// instruction that could be instrumented.
-    private static void instrumentEntry(MethodModel method, CodeBuilder codeBuilder) {
+    private static void instrumentMethodEntry(MethodModel method, CodeBuilder codeBuilder) {
         var signature = method.methodName().stringValue() + method.methodType().stringValue();
         switch (signature) {
             case "hashCode()I", "toString()Ljava/lang/String;" ->
-                    codeBuilder.aload(0).invokestatic(RECORDER, "allRead", ALL_READ_DESCRIPTOR);
+                    codeBuilder
+                            .aload(0)
+                            .invokestatic(RECORDER_CLASS, "allRead", ALL_READ_DESCRIPTOR);
             case "equals(Ljava/lang/Object;)Z" -> {
-                var equalityUnknown = codeBuilder.newLabel();
+                var unknownEqualityLabel = codeBuilder.newLabel();
                 codeBuilder
                         .aload(0)
                         .aload(1)
-                        .invokestatic(RECORDER, "compared", COMPARED_DESCRIPTOR);
-                codeBuilder.dup().iflt(equalityUnknown).ireturn();
-                codeBuilder.labelBinding(equalityUnknown).pop();
+                        .invokestatic(RECORDER_CLASS, "compared", COMPARED_DESCRIPTOR);
+                codeBuilder.dup().iflt(unknownEqualityLabel).ireturn();
+                codeBuilder.labelBinding(unknownEqualityLabel).pop();
             }
             default -> {}
         }

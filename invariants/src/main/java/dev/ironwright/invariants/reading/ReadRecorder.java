@@ -20,42 +20,44 @@ import java.util.stream.Stream;
 /// A value that is not a model record, such as a list, counts as read entirely.
 public final class ReadRecorder {
 
-    private static final int UNKNOWN = -1;
+    private static final int EQUALITY_UNKNOWN = -1;
 
-    private final IdentityHashMap<Object, List<Location>> locations = new IdentityHashMap<>();
-    private final IdentityHashMap<Object, Versions> versions = new IdentityHashMap<>();
-    private final List<Set<Read>> reads = new ArrayList<>();
+    private final IdentityHashMap<Object, List<RecordLocation>> locationsByRecord =
+            new IdentityHashMap<>();
+    private final IdentityHashMap<Object, LinkedVersion> linkedVersionsByValue =
+            new IdentityHashMap<>();
+    private final List<Set<FieldRead>> readsByValueIndex = new ArrayList<>();
     private final Set<Integer> comparedValueIndices = new TreeSet<>();
-    private final Map<Class<?>, List<Field>> fields = new HashMap<>();
+    private final Map<Class<?>, List<Field>> fieldsByClass = new HashMap<>();
 
     /// The restrictions on the current evaluation, by the index of the tracked value.
     private final Map<Integer, Permission> permissions = new HashMap<>();
 
-    private boolean isComplete = true;
+    private boolean areReadsComplete = true;
 
     private record Permission(ReadSet reads, boolean permitsComparison) {}
 
     /// The location of a nested record: the index of the tracked value and the field path
     /// within it.
-    private record Location(int value, Read read) {}
+    private record RecordLocation(int valueIndex, FieldRead read) {}
 
     /// Links the versions of a value before and after a step, and records whether they are
     /// equal.
-    private record Versions(int value, Object other, boolean equal) {}
+    private record LinkedVersion(int valueIndex, Object otherVersion, boolean areVersionsEqual) {}
 
     ReadRecorder() {}
 
     /// Called before a record component is read.
-    public static void read(@Nullable Object record, String component) {
-        var recorder = of(record);
+    public static void read(@Nullable Object record, String componentName) {
+        var recorder = recorderOf(record);
         if (record != null && recorder != null) {
-            recorder.add(record, component);
+            recorder.recordComponentRead(record, componentName);
         }
     }
 
     /// Called before an operation that reads an entire record.
     public static void allRead(Object record) {
-        var recorder = of(record);
+        var recorder = recorderOf(record);
         if (recorder != null) {
             recorder.recordEntireRead(record);
         }
@@ -64,16 +66,18 @@ public final class ReadRecorder {
     /// Called before two records are compared.
     ///
     /// @return 1 if they are equal, 0 if they differ, or a negative number if unknown
-    public static int compared(Object one, @Nullable Object other) {
-        var recorder = of(one);
-        return recorder == null ? UNKNOWN : recorder.compare(one, other);
+    public static int compared(Object firstObject, @Nullable Object secondObject) {
+        var recorder = recorderOf(firstObject);
+        return recorder == null
+                ? EQUALITY_UNKNOWN
+                : recorder.recordComparison(firstObject, secondObject);
     }
 
     /// Called before `==` compares two references. Copying preserves identity only for null, enum
     /// constants and classes.
     public static void comparedByIdentity(
-            @Nullable Object one, @Nullable Object other, Class<?> caller) {
-        if (!isCanonical(one) && !isCanonical(other)) {
+            @Nullable Object firstObject, @Nullable Object secondObject, Class<?> caller) {
+        if (!isCanonical(firstObject) && !isCanonical(secondObject)) {
             untracked(caller);
         }
     }
@@ -86,19 +90,19 @@ public final class ReadRecorder {
     public static void untracked(Class<?> caller) {
         if (caller.getClassLoader() instanceof InstrumentingLoader loader) {
             synchronized (loader.recorder) {
-                loader.recorder.isComplete = false;
+                loader.recorder.areReadsComplete = false;
                 abortIf(!loader.recorder.permissions.isEmpty());
             }
         }
     }
 
-    /// Returns false if a read may have been missed. This is permanent, because a static initializer
-    /// runs only once.
-    synchronized boolean isComplete() {
-        return isComplete;
+    /// Returns false if a read may have been missed. This is permanent, because a static
+    /// initializer runs only once.
+    synchronized boolean areReadsComplete() {
+        return areReadsComplete;
     }
 
-    private static @Nullable ReadRecorder of(@Nullable Object record) {
+    private static @Nullable ReadRecorder recorderOf(@Nullable Object record) {
         return record != null
                         && record.getClass().getClassLoader() instanceof InstrumentingLoader loader
                 ? loader.recorder
@@ -106,9 +110,9 @@ public final class ReadRecorder {
     }
 
     /// Clears the recorded reads, but keeps tracking the values.
-    synchronized void clear() {
-        versions.clear();
-        reads.forEach(Set::clear);
+    synchronized void clearReads() {
+        linkedVersionsByValue.clear();
+        readsByValueIndex.forEach(Set::clear);
         comparedValueIndices.clear();
         permissions.clear();
     }
@@ -123,35 +127,36 @@ public final class ReadRecorder {
         }
     }
 
-    private void recordRead(int index, Read read) {
-        reads.get(index).add(read);
+    private void recordRead(int index, FieldRead read) {
+        readsByValueIndex.get(index).add(read);
         var permission = permissions.isEmpty() ? null : permissions.get(index);
         abortIf(permission != null && !permission.reads.contains(read));
     }
 
     /// Clears the recorded reads and stops tracking all values.
-    synchronized void forget() {
-        clear();
-        locations.clear();
+    synchronized void stopTrackingAll() {
+        clearReads();
+        locationsByRecord.clear();
     }
 
     /// Starts tracking a value under the given index.
-    synchronized void watch(int index, Object value) {
-        while (reads.size() <= index) {
-            reads.add(new HashSet<>());
+    synchronized void track(int valueIndex, Object value) {
+        while (readsByValueIndex.size() <= valueIndex) {
+            readsByValueIndex.add(new HashSet<>());
         }
-        watch(value, new Location(index, Read.NOTHING));
+        track(value, new RecordLocation(valueIndex, FieldRead.CLASS_ONLY));
     }
 
-    private void watch(@Nullable Object value, Location location) {
-        if (value == null || !isRecord(value)) {
+    private void track(@Nullable Object value, RecordLocation location) {
+        if (value == null || !isInstrumentedRecord(value)) {
             return;
         }
-        locations.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(location);
-        for (var field : fields.computeIfAbsent(value.getClass(), ReadRecorder::fieldsOf)) {
-            watch(
-                    get(field, value),
-                    new Location(location.value, location.read.then(field.getName())));
+        locationsByRecord.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(location);
+        for (var field : fieldsByClass.computeIfAbsent(value.getClass(), ReadRecorder::fieldsOf)) {
+            track(
+                    fieldValue(field, value),
+                    new RecordLocation(
+                            location.valueIndex, location.read.withComponent(field.getName())));
         }
     }
 
@@ -164,15 +169,15 @@ public final class ReadRecorder {
         return fields;
     }
 
-    static @Nullable Object get(Field field, Object record) {
+    static @Nullable Object fieldValue(Field field, Object record) {
         try {
             return field.get(record);
         } catch (IllegalAccessException e) {
-            throw new UnreadableException("a component cannot be read: " + field, e);
+            throw new ReadTrackingException("a component cannot be read: " + field, e);
         }
     }
 
-    private static boolean isRecord(Object value) {
+    private static boolean isInstrumentedRecord(Object value) {
         return value instanceof Record
                 && value.getClass().getClassLoader() instanceof InstrumentingLoader;
     }
@@ -180,46 +185,49 @@ public final class ReadRecorder {
     /// Links the versions of a value before and after a step, so that comparing them does not
     /// count as reading all their fields.
     ///
-    /// @param index the index of `before`
-    synchronized void linkVersions(int index, Object before, Object after, boolean equal) {
-        versions.put(before, new Versions(index, after, equal));
-        versions.put(after, new Versions(index, before, equal));
+    /// @param valueIndex the index of `valueBefore`
+    synchronized void linkVersions(
+            int valueIndex, Object valueBefore, Object valueAfter, boolean areVersionsEqual) {
+        linkedVersionsByValue.put(
+                valueBefore, new LinkedVersion(valueIndex, valueAfter, areVersionsEqual));
+        linkedVersionsByValue.put(
+                valueAfter, new LinkedVersion(valueIndex, valueBefore, areVersionsEqual));
     }
 
-    private synchronized void add(Object record, String component) {
-        for (var location : locations.getOrDefault(record, List.of())) {
-            recordRead(location.value, location.read.then(component));
+    private synchronized void recordComponentRead(Object record, String componentName) {
+        for (var location : locationsByRecord.getOrDefault(record, List.of())) {
+            recordRead(location.valueIndex, location.read.withComponent(componentName));
         }
     }
 
     private synchronized void recordEntireRead(Object record) {
-        for (var location : locations.getOrDefault(record, List.of())) {
-            recordRead(location.value, location.read.entire());
+        for (var location : locationsByRecord.getOrDefault(record, List.of())) {
+            recordRead(location.valueIndex, location.read.asEntireRead());
         }
     }
 
-    private synchronized int compare(Object one, @Nullable Object other) {
-        var linkedVersion = versions.get(one);
-        if (linkedVersion != null && linkedVersion.other == other) {
-            comparedValueIndices.add(linkedVersion.value);
-            var permission = permissions.get(linkedVersion.value);
+    private synchronized int recordComparison(Object firstObject, @Nullable Object secondObject) {
+        var linkedVersion = linkedVersionsByValue.get(firstObject);
+        if (linkedVersion != null && linkedVersion.otherVersion == secondObject) {
+            comparedValueIndices.add(linkedVersion.valueIndex);
+            var permission = permissions.get(linkedVersion.valueIndex);
             abortIf(permission != null && !permission.permitsComparison);
-            return linkedVersion.equal ? 1 : 0;
+            return linkedVersion.areVersionsEqual ? 1 : 0;
         }
-        recordEntireRead(one);
-        if (other != null) {
-            recordEntireRead(other);
+        recordEntireRead(firstObject);
+        if (secondObject != null) {
+            recordEntireRead(secondObject);
         }
-        return UNKNOWN;
+        return EQUALITY_UNKNOWN;
     }
 
     /// Returns the reads recorded for a value.
-    synchronized Set<Read> readOf(int index) {
-        return index < reads.size() ? reads.get(index) : Set.of();
+    synchronized Set<FieldRead> readsOf(int valueIndex) {
+        return valueIndex < readsByValueIndex.size() ? readsByValueIndex.get(valueIndex) : Set.of();
     }
 
     /// Returns true if the versions of a value before and after a step were compared.
-    synchronized boolean wasCompared(int index) {
-        return comparedValueIndices.contains(index);
+    synchronized boolean wereVersionsCompared(int valueIndex) {
+        return comparedValueIndices.contains(valueIndex);
     }
 }

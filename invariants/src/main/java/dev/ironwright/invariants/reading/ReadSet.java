@@ -16,18 +16,18 @@ import java.util.Set;
 public final class ReadSet {
 
     /// Marks a path that does not exist in a value.
-    private static final Object ABSENT = new Object();
+    private static final Object ABSENT_FIELD = new Object();
 
-    private final InstrumentingLoader modelLoader;
-    private final ImmutableSortedSet<Read> reads;
-    private final List<List<String>> paths;
+    private final InstrumentingLoader instrumentingLoader;
+    private final ImmutableSortedSet<FieldRead> reads;
+    private final List<List<String>> fieldPaths;
 
-    ReadSet(InstrumentingLoader modelLoader, Collection<Read> reads) {
-        this.modelLoader = modelLoader;
+    ReadSet(InstrumentingLoader instrumentingLoader, Collection<FieldRead> reads) {
+        this.instrumentingLoader = instrumentingLoader;
         this.reads = ImmutableSortedSet.copyOf(reads);
-        paths =
+        fieldPaths =
                 this.reads.stream()
-                        .map(read -> Arrays.stream(read.path().split("\\.")).skip(1).toList())
+                        .map(read -> Arrays.stream(read.fieldPath().split("\\.")).skip(1).toList())
                         .toList();
     }
 
@@ -36,25 +36,25 @@ public final class ReadSet {
         return reads.containsAll(other.reads);
     }
 
-    boolean contains(Read read) {
+    boolean contains(FieldRead read) {
         return reads.contains(read);
     }
 
     /// Returns the union with additional reads.
-    ReadSet and(Set<Read> additionalReads) {
+    ReadSet union(Set<FieldRead> additionalReads) {
         return reads.containsAll(additionalReads)
                 ? this
-                : new ReadSet(modelLoader, Sets.union(reads, additionalReads));
+                : new ReadSet(instrumentingLoader, Sets.union(reads, additionalReads));
     }
 
     /// Projects a value onto the paths in this set.
-    public List<@Nullable Object> of(Object value) {
+    public List<@Nullable Object> project(Object value) {
         var projectedValues = new ArrayList<@Nullable Object>(reads.size());
         int i = 0;
         for (var read : reads) {
-            var fieldValue = valueAt(value, paths.get(i++));
+            var fieldValue = valueAt(value, fieldPaths.get(i++));
             projectedValues.add(
-                    fieldValue == null || read.all() || !isRecord(fieldValue)
+                    fieldValue == null || read.isEntireRecord() || !isModelRecord(fieldValue)
                             ? fieldValue
                             : fieldValue.getClass());
         }
@@ -62,27 +62,27 @@ public final class ReadSet {
     }
 
     private @Nullable Object valueAt(Object value, List<String> path) {
-        @Nullable Object current = value;
-        for (var name : path) {
-            if (current == null || !isRecord(current)) {
-                return ABSENT;
+        @Nullable Object currentValue = value;
+        for (var componentName : path) {
+            if (currentValue == null || !isModelRecord(currentValue)) {
+                return ABSENT_FIELD;
             }
-            var field = modelLoader.field(current.getClass(), name);
+            var field = instrumentingLoader.componentField(currentValue.getClass(), componentName);
             if (field == null) {
-                return ABSENT;
+                return ABSENT_FIELD;
             }
-            current = ReadRecorder.get(field, current);
+            currentValue = ReadRecorder.fieldValue(field, currentValue);
         }
-        return current;
+        return currentValue;
     }
 
-    private boolean isRecord(@Nullable Object value) {
-        return value instanceof Record && modelLoader.copies(value.getClass());
+    private boolean isModelRecord(@Nullable Object value) {
+        return value instanceof Record && instrumentingLoader.isInstrumented(value.getClass());
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ReadSet read && reads.equals(read.reads);
+        return other instanceof ReadSet otherReadSet && reads.equals(otherReadSet.reads);
     }
 
     @Override

@@ -18,118 +18,124 @@ import java.util.Optional;
 public final class ReadTracker {
 
     /// The maximum number of cached copies.
-    private static final int MAX_COPIES = 1 << 13;
+    private static final int MAX_CACHED_COPIES = 1 << 13;
 
-    private final InstrumentingLoader modelLoader;
+    private final InstrumentingLoader instrumentingLoader;
     private final ValueCopier valueCopier;
-    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> untrackedCopies = new IdentityHashMap<>();
     private final List<IdentityHashMap<Object, Object>> trackedCopiesByIndex = new ArrayList<>();
     private int trackedCopyCount;
 
-    /// @param modelLoader the class of the protocol
-    public ReadTracker(Class<?> modelLoader) {
-        this.modelLoader = new InstrumentingLoader(modelLoader);
-        valueCopier = new ValueCopier(this.modelLoader);
+    /// @param protocolClass the class of the protocol
+    public ReadTracker(Class<?> protocolClass) {
+        this.instrumentingLoader = new InstrumentingLoader(protocolClass);
+        valueCopier = new ValueCopier(this.instrumentingLoader);
     }
 
     /// Returns the instrumented copy of a class.
-    public Class<?> copyOf(Class<?> type) {
-        return modelLoader.copyOf(type);
+    public Class<?> instrumentedCopyOf(Class<?> type) {
+        return instrumentingLoader.instrumentedCopyOf(type);
     }
 
     /// Converts a value for use by instrumented code, without tracking its reads.
-    public Object copy(Object value) {
-        return copies.computeIfAbsent(value, valueCopier::copy);
+    public Object untrackedCopy(Object value) {
+        return untrackedCopies.computeIfAbsent(value, valueCopier::copy);
     }
 
-    /// Applies [#copy] to each value.
-    public List<?> copies(List<?> originals) {
-        return originals.stream().map(this::copy).toList();
+    /// Applies [#untrackedCopy] to each value.
+    public List<?> untrackedCopies(List<?> originalValues) {
+        return originalValues.stream().map(this::untrackedCopy).toList();
     }
 
     /// Clears the recorded reads before an evaluation.
-    public void begin() {
-        modelLoader.recorder.clear();
-        if (copies.size() + trackedCopyCount > MAX_COPIES) {
-            copies.clear();
+    public void beginEvaluation() {
+        instrumentingLoader.recorder.clearReads();
+        if (untrackedCopies.size() + trackedCopyCount > MAX_CACHED_COPIES) {
+            untrackedCopies.clear();
             trackedCopiesByIndex.clear();
             trackedCopyCount = 0;
-            modelLoader.recorder.forget();
+            instrumentingLoader.recorder.stopTrackingAll();
         }
     }
 
-    /// Restricts the reads of a tracked value until the next [#begin]. Any other read is recorded,
-    /// and then throws [UnexpectedReadError], as does an operation that cannot be tracked.
+    /// Restricts the reads of a tracked value until the next [#beginEvaluation]. Any other read
+    /// is recorded, and then throws [UnexpectedReadError], as does an operation that cannot be
+    /// tracked.
     ///
     /// @param permitsComparison whether the versions before and after a step may be compared
     public void permitOnly(int index, ReadSet reads, boolean permitsComparison) {
-        modelLoader.recorder.permitOnly(index, reads, permitsComparison);
+        instrumentingLoader.recorder.permitOnly(index, reads, permitsComparison);
     }
 
     /// Returns a copy whose reads are recorded.
     ///
-    /// @param index a small index that identifies the value
-    public Object watch(int index, Object value) {
-        while (trackedCopiesByIndex.size() <= index) {
+    /// @param valueIndex a small index that identifies the value
+    public Object trackedCopy(int valueIndex, Object value) {
+        while (trackedCopiesByIndex.size() <= valueIndex) {
             trackedCopiesByIndex.add(new IdentityHashMap<>());
         }
         return trackedCopiesByIndex
-                .get(index)
+                .get(valueIndex)
                 .computeIfAbsent(
                         value,
                         it -> {
-                            var copy = valueCopier.copy(it);
-                            modelLoader.recorder.watch(index, copy);
+                            var trackedCopy = valueCopier.copy(it);
+                            instrumentingLoader.recorder.track(valueIndex, trackedCopy);
                             trackedCopyCount++;
-                            return copy;
+                            return trackedCopy;
                         });
     }
 
     /// Declares two tracked copies to be the versions of one value before and after a step.
-    public void watchChange(int index, Object before, Object after, boolean equal) {
-        modelLoader.recorder.linkVersions(index, before, after, equal);
+    public void linkVersions(
+            int valueIndex, Object valueBefore, Object valueAfter, boolean areVersionsEqual) {
+        instrumentingLoader.recorder.linkVersions(
+                valueIndex, valueBefore, valueAfter, areVersionsEqual);
     }
 
     /// Records a read of all tracked records that a result of instrumented code contains.
-    public void readEntirely(@Nullable Object result) {
-        switch (result) {
+    public void recordEntireRead(@Nullable Object returnedValue) {
+        switch (returnedValue) {
             case Record record -> {
                 ReadRecorder.allRead(record);
                 Records.components(record.getClass())
-                        .forEach(component -> readEntirely(Records.get(component, record)));
+                        .forEach(component -> recordEntireRead(Records.get(component, record)));
             }
-            case Optional<?> optional -> optional.ifPresent(this::readEntirely);
-            case Collection<?> elements -> elements.forEach(this::readEntirely);
+            case Optional<?> optional -> optional.ifPresent(this::recordEntireRead);
+            case Collection<?> elements -> elements.forEach(this::recordEntireRead);
             case Map<?, ?> map -> {
-                readEntirely(map.keySet());
-                readEntirely(map.values());
+                recordEntireRead(map.keySet());
+                recordEntireRead(map.values());
             }
             case null -> {}
             // Rejects the types that could hide a record.
             default -> {
-                var _ = result instanceof Enum<?> ? result : valueCopier.copy(result);
+                var _ =
+                        returnedValue instanceof Enum<?>
+                                ? returnedValue
+                                : valueCopier.copy(returnedValue);
             }
         }
     }
 
     /// Returns false if the code has done something whose result the recorded reads do not
     /// determine, such as an identity comparison.
-    public boolean isComplete() {
-        return modelLoader.recorder.isComplete();
+    public boolean areReadsComplete() {
+        return instrumentingLoader.recorder.areReadsComplete();
     }
 
     /// Returns the read set of code that has accessed no fields.
-    public ReadSet nothing() {
-        return new ReadSet(modelLoader, List.of(Read.NOTHING));
+    public ReadSet emptyReadSet() {
+        return new ReadSet(instrumentingLoader, List.of(FieldRead.CLASS_ONLY));
     }
 
-    /// Returns the union of `before` and the reads recorded for a value.
-    public ReadSet readOf(int index, ReadSet before) {
-        return before.and(modelLoader.recorder.readOf(index));
+    /// Returns the union of `earlierReads` and the reads recorded for a value.
+    public ReadSet accumulatedReads(int valueIndex, ReadSet earlierReads) {
+        return earlierReads.union(instrumentingLoader.recorder.readsOf(valueIndex));
     }
 
     /// Returns true if the versions of a value before and after a step were compared.
-    public boolean wasCompared(int index) {
-        return modelLoader.recorder.wasCompared(index);
+    public boolean wereVersionsCompared(int valueIndex) {
+        return instrumentingLoader.recorder.wereVersionsCompared(valueIndex);
     }
 }

@@ -29,31 +29,31 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Converts model values into instances of the instrumented classes of a [InstrumentingLoader]. Every
-/// model record becomes a new object; values that contain none can be shared.
+/// Converts model values into instances of the instrumented classes of a [InstrumentingLoader].
+/// Every model record becomes a new object; values that contain none can be shared.
 @SuppressWarnings({"ReferenceEquality", "EnumOrdinal"})
 final class ValueCopier {
 
-    private final InstrumentingLoader modelLoader;
-    private final Map<Class<?>, Shape> shapes = new HashMap<>();
+    private final InstrumentingLoader instrumentingLoader;
+    private final Map<Class<?>, RecordShape> shapesByRecordClass = new HashMap<>();
 
     /// The components of a record class and the constructor of its instrumented copy.
-    private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
+    private record RecordShape(List<RecordComponent> components, Constructor<?> constructor) {}
 
-    ValueCopier(InstrumentingLoader modelLoader) {
-        this.modelLoader = modelLoader;
+    ValueCopier(InstrumentingLoader instrumentingLoader) {
+        this.instrumentingLoader = instrumentingLoader;
     }
 
     /// @throws UnreadableException if the value has an unsupported type
     Object copy(Object value) {
         return switch (value) {
-            case Record it -> copyRecord(it);
-            case Enum<?> it -> copyEnumConstant(it);
-            case Optional<?> it -> it.map(this::copy);
-            case SortedMap<?, ?> it -> copySorted(it);
-            case Map<?, ?> it -> map(it);
-            case SortedSet<?> it -> copySorted(it);
-            case Collection<?> it -> copyCollection(it);
+            case Record typedValue -> copyRecord(typedValue);
+            case Enum<?> typedValue -> copyEnumConstant(typedValue);
+            case Optional<?> typedValue -> typedValue.map(this::copy);
+            case SortedMap<?, ?> typedValue -> copySorted(typedValue);
+            case Map<?, ?> typedValue -> copyMap(typedValue);
+            case SortedSet<?> typedValue -> copySorted(typedValue);
+            case Collection<?> typedValue -> copyCollection(typedValue);
             default -> requireImmutable(value);
         };
     }
@@ -66,141 +66,150 @@ final class ValueCopier {
                 || value.getClass().getName().startsWith("java.time.")) {
             return value;
         }
-        throw new UnreadableException(
+        throw new ReadTrackingException(
                 "read tracking does not support values of " + value.getClass());
     }
 
     private Object copyRecord(Record value) {
         var type = value.getClass();
-        boolean isModelClass = modelLoader.copies(type);
-        var shape = shapes.computeIfAbsent(type, this::shapeOf);
-        var components = new Object[shape.components.size()];
+        boolean isModelClass = instrumentingLoader.isInstrumented(type);
+        var recordShape = shapesByRecordClass.computeIfAbsent(type, this::shapeOf);
+        var copiedComponents = new Object[recordShape.components.size()];
         boolean canReuseOriginal = !isModelClass;
-        for (int i = 0; i < components.length; i++) {
-            var component = Records.get(shape.components.get(i), value);
-            components[i] = copy(component);
-            canReuseOriginal &= components[i] == component;
+        for (int i = 0; i < copiedComponents.length; i++) {
+            var componentValue = Records.get(recordShape.components.get(i), value);
+            copiedComponents[i] = copy(componentValue);
+            canReuseOriginal &= copiedComponents[i] == componentValue;
         }
-        return canReuseOriginal ? value : construct(shape, components);
+        return canReuseOriginal ? value : constructCopy(recordShape, copiedComponents);
     }
 
     /// Constructs the copy of a record from copied components. Throws if the constructor does
     /// not store its arguments as given, because field reads on the copy could then not be
     /// traced back to the original fields.
-    private Object construct(Shape shape, Object[] components) {
-        var copy = Records.construct(shape.constructor, components);
-        var declaredComponents = Records.components(copy.getClass());
-        for (int i = 0; i < components.length; i++) {
-            var storedValue = Records.get(declaredComponents.get(i), copy);
-            if (storedValue != components[i]
-                    && (storedValue instanceof Record || !components[i].equals(storedValue))) {
-                throw new UnreadableException(
+    private Object constructCopy(RecordShape recordShape, Object[] copiedComponents) {
+        var copiedRecord = Records.construct(recordShape.constructor, copiedComponents);
+        var declaredComponents = Records.components(copiedRecord.getClass());
+        for (int i = 0; i < copiedComponents.length; i++) {
+            var storedValue = Records.get(declaredComponents.get(i), copiedRecord);
+            if (storedValue != copiedComponents[i]
+                    && (storedValue instanceof Record
+                            || !copiedComponents[i].equals(storedValue))) {
+                throw new ReadTrackingException(
                         "the constructor changes a component: " + declaredComponents.get(i));
             }
         }
-        return copy;
+        return copiedRecord;
     }
 
     private @Nullable Object copyOrNull(@Nullable Object value) {
         return value == null ? null : copy(value);
     }
 
-    private Shape shapeOf(Class<?> type) {
-        var copyClass = modelLoader.copies(type) ? modelLoader.copyOf(type) : type;
-        return new Shape(Records.components(type), Records.constructor(copyClass));
+    private RecordShape shapeOf(Class<?> type) {
+        var copyClass =
+                instrumentingLoader.isInstrumented(type)
+                        ? instrumentingLoader.instrumentedCopyOf(type)
+                        : type;
+        return new RecordShape(Records.components(type), Records.constructor(copyClass));
     }
 
     private Object copyEnumConstant(Enum<?> value) {
         var type = value.getDeclaringClass();
-        return modelLoader.copies(type)
-                ? modelLoader.copyOf(type).getEnumConstants()[value.ordinal()]
+        return instrumentingLoader.isInstrumented(type)
+                ? instrumentingLoader.instrumentedCopyOf(type).getEnumConstants()[value.ordinal()]
                 : value;
     }
 
     /// Copies a collection, preserving its iteration order although the copied elements may
     /// hash differently.
     private Object copyCollection(Collection<?> values) {
-        var copies = new ArrayList<@Nullable Object>(values.size());
+        var copiedElements = new ArrayList<@Nullable Object>(values.size());
         boolean canReuseOriginal = true;
         for (var value : values) {
-            var copy = copyOrNull(value);
-            canReuseOriginal &= copy == value;
-            copies.add(copy);
+            var copiedElement = copyOrNull(value);
+            canReuseOriginal &= copiedElement == value;
+            copiedElements.add(copiedElement);
         }
         if (canReuseOriginal) {
             return values;
         }
         return switch (values) {
-            case ImmutableList<?> _ -> ImmutableList.copyOf(copies);
-            case ImmutableSet<?> _ -> ImmutableSet.copyOf(copies);
-            case List<?> _ -> Collections.unmodifiableList(copies);
-            case Set<?> _ -> Collections.unmodifiableSet(new LinkedHashSet<>(copies));
+            case ImmutableList<?> _ -> ImmutableList.copyOf(copiedElements);
+            case ImmutableSet<?> _ -> ImmutableSet.copyOf(copiedElements);
+            case List<?> _ -> Collections.unmodifiableList(copiedElements);
+            case Set<?> _ -> Collections.unmodifiableSet(new LinkedHashSet<>(copiedElements));
             default ->
-                    throw new UnreadableException(
+                    throw new ReadTrackingException(
                             "read tracking does not support the collection " + values.getClass());
         };
     }
 
-    private Object map(Map<?, ?> values) {
-        var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
-        if (copyEntries(values, copies)) {
-            return values;
+    private Object copyMap(Map<?, ?> originalMap) {
+        var copiedEntries = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+        if (copyEntries(originalMap, copiedEntries)) {
+            return originalMap;
         }
-        return values instanceof ImmutableMap<?, ?>
-                ? ImmutableMap.copyOf(copies)
-                : Collections.unmodifiableMap(copies);
+        return originalMap instanceof ImmutableMap<?, ?>
+                ? ImmutableMap.copyOf(copiedEntries)
+                : Collections.unmodifiableMap(copiedEntries);
     }
 
-    /// Puts a copy of each map entry into `into`. Returns true if copying left all keys and
+    /// Puts a copy of each map entry into `targetMap`. Returns true if copying left all keys and
     /// values identical, so that the original map can be reused.
-    private boolean copyEntries(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
+    private boolean copyEntries(
+            Map<?, ?> originalMap, Map<@Nullable Object, @Nullable Object> targetMap) {
         boolean canReuseOriginal = true;
-        for (var entry : values.entrySet()) {
+        for (var entry : originalMap.entrySet()) {
             var key = copyOrNull(entry.getKey());
             var value = copyOrNull(entry.getValue());
             canReuseOriginal &= key == entry.getKey() && value == entry.getValue();
-            into.put(key, value);
+            targetMap.put(key, value);
         }
         return canReuseOriginal;
     }
 
-    private Object copySorted(SortedMap<?, ?> values) {
-        var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
-        if (copyEntries(values, copies)) {
-            return values;
+    private Object copySorted(SortedMap<?, ?> originalMap) {
+        var copiedEntries = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+        if (copyEntries(originalMap, copiedEntries)) {
+            return originalMap;
         }
-        var order = naturalOrder(values.comparator());
-        if (values instanceof ImmutableSortedMap<?, ?>) {
-            return ImmutableSortedMap.copyOf(copies, order);
+        var comparator = requireNaturalOrder(originalMap.comparator());
+        if (originalMap instanceof ImmutableSortedMap<?, ?>) {
+            return ImmutableSortedMap.copyOf(copiedEntries, comparator);
         }
-        var sorted = new TreeMap<@Nullable Object, @Nullable Object>(order);
-        sorted.putAll(copies);
-        return Collections.unmodifiableSortedMap(sorted);
+        var sortedCopy = new TreeMap<@Nullable Object, @Nullable Object>(comparator);
+        sortedCopy.putAll(copiedEntries);
+        return Collections.unmodifiableSortedMap(sortedCopy);
     }
 
     private Object copySorted(SortedSet<?> values) {
-        var copies = values.stream().<Object>map(this::copy).toList();
-        var order = naturalOrder(values.comparator());
+        var copiedElements = values.stream().<Object>map(this::copy).toList();
+        var comparator = requireNaturalOrder(values.comparator());
         if (values instanceof ImmutableSortedSet<?>) {
-            return ImmutableSortedSet.copyOf(order, copies);
+            return ImmutableSortedSet.copyOf(comparator, copiedElements);
         }
-        var sorted = new TreeSet<>(order);
-        sorted.addAll(copies);
-        return Collections.unmodifiableSortedSet(sorted);
+        var sortedCopy = new TreeSet<>(comparator);
+        sortedCopy.addAll(copiedElements);
+        return Collections.unmodifiableSortedSet(sortedCopy);
     }
 
     /// Returns the comparator for a copied collection. Only natural order is supported,
     /// because a custom comparator expects the original classes.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Comparator<@Nullable Object> naturalOrder(@Nullable Comparator<?> original) {
-        var natural = (Comparator) Comparator.naturalOrder();
-        if (original == null || Objects.equals(original, natural)) {
-            return natural;
+    private Comparator<@Nullable Object> requireNaturalOrder(
+            @Nullable Comparator<?> originalComparator) {
+        var naturalComparator = (Comparator) Comparator.naturalOrder();
+        if (originalComparator == null || Objects.equals(originalComparator, naturalComparator)) {
+            return naturalComparator;
         }
-        if (original.getClass().getName().startsWith("com.google.common.collect.NaturalOrdering")) {
-            return (Comparator) original;
+        if (originalComparator
+                .getClass()
+                .getName()
+                .startsWith("com.google.common.collect.NaturalOrdering")) {
+            return (Comparator) originalComparator;
         }
-        throw new UnreadableException(
-                "read tracking does not support the comparator " + original.getClass());
+        throw new ReadTrackingException(
+                "read tracking does not support the comparator " + originalComparator.getClass());
     }
 }

@@ -7,10 +7,10 @@ public sealed interface IoEvent {
     String host();
 
     /// Returns the number of the event's step, which increases on each host.
-    int step();
+    int stepNumber();
 
     /// A packet in an I/O log, with its source, destination and message as text.
-    record Parcel(String source, String destination, String message) {
+    record LoggedPacket(String source, String destination, String message) {
         @Override
         public String toString() {
             return source + "→" + destination + " " + message;
@@ -18,39 +18,39 @@ public sealed interface IoEvent {
     }
 
     /// A host receives a packet.
-    record Received(String host, int step, Parcel packet) implements IoEvent {}
+    record PacketReceived(String host, int stepNumber, LoggedPacket packet) implements IoEvent {}
 
     /// A non-blocking receive returns no packet. Like a clock read, this depends on timing.
-    record FoundNothing(String host, int step) implements IoEvent {}
+    record EmptyReceive(String host, int stepNumber) implements IoEvent {}
 
     /// A host reads its clock.
-    record ReadClock(String host, int step) implements IoEvent {}
+    record ClockRead(String host, int stepNumber) implements IoEvent {}
 
     /// A host sends a packet.
-    record Sent(String host, int step, Parcel packet) implements IoEvent {}
+    record PacketSent(String host, int stepNumber, LoggedPacket packet) implements IoEvent {}
 
     /// Returns whether the event is a right mover: delaying it is unobservable.
-    default boolean movesRight() {
-        return this instanceof Received;
+    default boolean isRightMover() {
+        return this instanceof PacketReceived;
     }
 
     /// Returns whether the event is a left mover: performing it earlier is unobservable.
-    default boolean movesLeft() {
-        return this instanceof Sent;
+    default boolean isLeftMover() {
+        return this instanceof PacketSent;
     }
 
     /// Returns whether both events belong to the same step.
-    default boolean isOfSameStep(IoEvent other) {
-        return host().equals(other.host()) && step() == other.step();
+    default boolean isOfSameStep(IoEvent otherEvent) {
+        return host().equals(otherEvent.host()) && stepNumber() == otherEvent.stepNumber();
     }
 
     /// Describes the event without its host: `sends host0→host1 Transfer[epoch=2]`.
-    default String words() {
+    default String description() {
         return switch (this) {
-            case Received(var _, var _, var packet) -> "receives " + packet;
-            case FoundNothing _ -> "finds no packet";
-            case ReadClock _ -> "reads its clock";
-            case Sent(var _, var _, var packet) -> "sends " + packet;
+            case PacketReceived(var _, var _, var packet) -> "receives " + packet;
+            case EmptyReceive _ -> "finds no packet";
+            case ClockRead _ -> "reads its clock";
+            case PacketSent(var _, var _, var packet) -> "sends " + packet;
         };
     }
 }

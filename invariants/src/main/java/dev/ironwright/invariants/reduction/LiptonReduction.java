@@ -12,29 +12,29 @@ import java.util.List;
 public final class LiptonReduction {
 
     private final List<IoEvent> events;
-    private final List<Move> moves = new ArrayList<>();
+    private final List<EventMove> eventMoves = new ArrayList<>();
 
-    private LiptonReduction(EventLog log) {
-        events = new ArrayList<>(log.events());
+    private LiptonReduction(IoEventLog eventLog) {
+        events = new ArrayList<>(eventLog.events());
     }
 
     /// The movement of one event past adjacent events of other hosts in an I/O log.
     ///
-    /// @param past the events that it was swapped with, in order
-    public record Move(IoEvent event, List<IoEvent> past) {
+    /// @param passedEvents the events that it was swapped with, in order
+    public record EventMove(IoEvent event, List<IoEvent> passedEvents) {
 
-        public Move {
-            past = List.copyOf(past);
+        public EventMove {
+            passedEvents = List.copyOf(passedEvents);
         }
 
         /// Returns the direction of the move: right for receives, left for sends.
         public String direction() {
-            return event.movesRight() ? "right" : "left";
+            return event.isRightMover() ? "right" : "left";
         }
     }
 
     /// The contiguous I/O events of one step of a host.
-    public record AtomicStep(String host, int step, List<IoEvent> events) {
+    public record AtomicStep(String host, int stepNumber, List<IoEvent> events) {
 
         public AtomicStep {
             events = List.copyOf(events);
@@ -43,89 +43,93 @@ public final class LiptonReduction {
 
     /// The sequence of atomic steps that is equivalent to an I/O log.
     ///
-    /// @param moves the reorderings that produce it, in order
-    public record Reduced(List<Move> moves, List<AtomicStep> steps) {
+    /// @param eventMoves the reorderings that produce it, in order
+    public record ReducedLog(List<EventMove> eventMoves, List<AtomicStep> atomicSteps) {
 
-        public Reduced {
-            moves = List.copyOf(moves);
-            steps = List.copyOf(steps);
+        public ReducedLog {
+            eventMoves = List.copyOf(eventMoves);
+            atomicSteps = List.copyOf(atomicSteps);
         }
     }
 
     /// Reorders a log into atomic steps.
     ///
-    /// @throws IllegalArgumentException when the log breaks the [Obligation]
-    public static Reduced of(EventLog log) {
-        Obligation.breach(log)
+    /// @throws IllegalArgumentException when the log breaks the [ReductionObligation]
+    public static ReducedLog reduce(IoEventLog eventLog) {
+        ReductionObligation.findViolation(eventLog)
                 .ifPresent(violation -> {
                     throw new IllegalArgumentException(
                             "the log is not reducible at events %s and %s: %s"
                                     .formatted(
-                                            violation.place() + 1,
-                                            violation.otherPlace() + 1,
-                                            violation.rule().words()));
+                                            violation.firstEventIndex() + 1,
+                                            violation.secondEventIndex() + 1,
+                                            violation.rule().description()));
                 });
-        var reduction = new LiptonReduction(log);
-        reduction.moveReceives();
-        reduction.moveSends();
-        return new Reduced(reduction.moves, reduction.steps());
+        var reduction = new LiptonReduction(eventLog);
+        reduction.moveReceivesRight();
+        reduction.moveSendsLeft();
+        return new ReducedLog(reduction.eventMoves, reduction.groupIntoAtomicSteps());
     }
 
     /// Moves each receive later in the log, until it is adjacent to the next event of the same
     /// atomic step. A receive whose next event is a send stays in place.
-    private void moveReceives() {
+    private void moveReceivesRight() {
         for (int index = events.size() - 1; index >= 0; index--) {
-            var receive = events.get(index);
+            var event = events.get(index);
             int nextIndex = index + 1;
-            while (nextIndex < events.size() && !events.get(nextIndex).isOfSameStep(receive)) {
+            while (nextIndex < events.size() && !events.get(nextIndex).isOfSameStep(event)) {
                 nextIndex++;
             }
             boolean precedesCommitPoint =
-                    nextIndex < events.size() && !events.get(nextIndex).movesLeft();
-            if (receive.movesRight() && precedesCommitPoint) {
-                move(index, nextIndex - 1);
+                    nextIndex < events.size() && !events.get(nextIndex).isLeftMover();
+            if (event.isRightMover() && precedesCommitPoint) {
+                moveEvent(index, nextIndex - 1);
             }
         }
     }
 
     /// Moves each send earlier in the log, until it is adjacent to the previous event of the
     /// same atomic step. A send that begins its step stays in place.
-    private void moveSends() {
+    private void moveSendsLeft() {
         for (int index = 0; index < events.size(); index++) {
-            var send = events.get(index);
+            var event = events.get(index);
             int previousIndex = index - 1;
-            while (previousIndex >= 0 && !events.get(previousIndex).isOfSameStep(send)) {
+            while (previousIndex >= 0 && !events.get(previousIndex).isOfSameStep(event)) {
                 previousIndex--;
             }
-            if (send.movesLeft() && previousIndex >= 0) {
-                move(index, previousIndex + 1);
+            if (event.isLeftMover() && previousIndex >= 0) {
+                moveEvent(index, previousIndex + 1);
             }
         }
     }
 
-    private void move(int from, int to) {
-        if (from == to) {
+    private void moveEvent(int fromIndex, int toIndex) {
+        if (fromIndex == toIndex) {
             return;
         }
-        var event = events.remove(from);
-        events.add(to, event);
-        var past =
-                from < to ? events.subList(from, to) : events.subList(to + 1, from + 1).reversed();
-        moves.add(new Move(event, past));
+        var event = events.remove(fromIndex);
+        events.add(toIndex, event);
+        var passedEvents =
+                fromIndex < toIndex
+                        ? events.subList(fromIndex, toIndex)
+                        : events.subList(toIndex + 1, fromIndex + 1).reversed();
+        eventMoves.add(new EventMove(event, passedEvents));
     }
 
-    private List<AtomicStep> steps() {
-        var steps = new ArrayList<AtomicStep>();
-        int stepStart = 0;
+    private List<AtomicStep> groupIntoAtomicSteps() {
+        var atomicSteps = new ArrayList<AtomicStep>();
+        int stepStartIndex = 0;
         for (int index = 1; index <= events.size(); index++) {
-            var first = events.get(stepStart);
-            if (index == events.size() || !events.get(index).isOfSameStep(first)) {
-                steps.add(
+            var firstEventOfStep = events.get(stepStartIndex);
+            if (index == events.size() || !events.get(index).isOfSameStep(firstEventOfStep)) {
+                atomicSteps.add(
                         new AtomicStep(
-                                first.host(), first.step(), events.subList(stepStart, index)));
-                stepStart = index;
+                                firstEventOfStep.host(),
+                                firstEventOfStep.stepNumber(),
+                                events.subList(stepStartIndex, index)));
+                stepStartIndex = index;
             }
         }
-        return steps;
+        return atomicSteps;
     }
 }

@@ -25,39 +25,39 @@ public enum Reducibility {
             "access to shared variables cannot be expressed as sends and receives");
 
     private final String description;
-    private final String refusal;
+    private final String irreducibleReason;
 
-    Reducibility(String description, String refusal) {
+    Reducibility(String description, String irreducibleReason) {
         this.description = description;
-        this.refusal = refusal;
+        this.irreducibleReason = irreducibleReason;
     }
 
     /// Classifies the action with the given record class.
-    public static Reducibility of(Class<?> action) {
-        if (Receive.class.isAssignableFrom(action)) {
+    public static Reducibility ofAction(Class<?> actionClass) {
+        if (Receive.class.isAssignableFrom(actionClass)) {
             return RECEIVES_THEN_SENDS;
         }
-        if (ReadInbox.class.isAssignableFrom(action)) {
+        if (ReadInbox.class.isAssignableFrom(actionClass)) {
             return READS_AN_INBOX;
         }
-        if (PairAction.class.isAssignableFrom(action)) {
+        if (PairAction.class.isAssignableFrom(actionClass)) {
             return ACTS_WITH_ANOTHER_HOST;
         }
         boolean usesSharedVariables =
-                HostSharedAction.class.isAssignableFrom(action)
-                        || SharedAction.class.isAssignableFrom(action);
-        return usesSharedVariables || !HostAction.class.isAssignableFrom(action)
+                HostSharedAction.class.isAssignableFrom(actionClass)
+                        || SharedAction.class.isAssignableFrom(actionClass);
+        return usesSharedVariables || !HostAction.class.isAssignableFrom(actionClass)
                 ? READS_SHARED_VARIABLES
                 : SENDS;
     }
 
     /// Describes the operations of such a step, in order.
-    public String words() {
+    public String description() {
         return description;
     }
 
     /// Returns the reason why such a step cannot be split into sends and receives, if any.
-    public Optional<String> refusal() {
-        return Optional.of(refusal).filter(it -> !it.isEmpty());
+    public Optional<String> irreducibleReason() {
+        return Optional.of(irreducibleReason).filter(it -> !it.isEmpty());
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.reduction;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.reduction.LiptonReduction.AtomicStep;
 import dev.ironwright.protocols.model.Instance;
 
@@ -17,69 +17,77 @@ import java.util.Optional;
 /// must pass through the same states as in the original trace.
 public final class ReductionReplay {
 
-    private final Stepper stepper;
+    private final SuccessorGenerator stepper;
 
-    public ReductionReplay(Instance instance) {
-        stepper = new Stepper(instance);
+    public ReductionReplay(Instance modelInstance) {
+        stepper = new SuccessorGenerator(modelInstance);
     }
 
     /// Returns the execution with the reordered steps, in which every host passes through its
     /// original states. Returns empty if the model has none, which would refute the
     /// reduction.
-    public Optional<Trace> of(Trace original, List<AtomicStep> steps) {
-        var stepsByHost = byHost(original);
-        var trace = new Trace(original.initial(), List.of());
-        for (var next : withSilentSteps(stepsByHost, steps)) {
-            var expected = stepsByHost.getOrDefault(next.host(), List.of()).get(next.step() - 1);
-            var match =
-                    stepper.successors(trace.last()).stream()
-                            .filter(it -> it.step().equals(expected.step()))
-                            .filter(it -> stateOf(it, next).equals(stateOf(expected, next)))
+    public Optional<Trace> replayReordered(Trace originalTrace, List<AtomicStep> atomicSteps) {
+        var stepsByHost = transitionsByHost(originalTrace);
+        var replayedTrace = new Trace(originalTrace.initial(), List.of());
+        for (var nextStep : withSilentSteps(stepsByHost, atomicSteps)) {
+            var expectedTransition =
+                    stepsByHost
+                            .getOrDefault(nextStep.host(), List.of())
+                            .get(nextStep.stepNumber() - 1);
+            var matchingTransition =
+                    stepper.successors(replayedTrace.last()).stream()
+                            .filter(it -> it.step().equals(expectedTransition.step()))
+                            .filter(it ->
+                                    hostStateAfter(it, nextStep)
+                                            .equals(hostStateAfter(expectedTransition, nextStep)))
                             .findFirst();
-            if (match.isEmpty()) {
+            if (matchingTransition.isEmpty()) {
                 return Optional.empty();
             }
-            trace = trace.then(match.get());
+            replayedTrace = replayedTrace.then(matchingTransition.get());
         }
-        return Optional.of(trace).filter(it -> it.last().hosts().equals(original.last().hosts()));
+        return Optional.of(replayedTrace)
+                .filter(it -> it.last().hosts().equals(originalTrace.last().hosts()));
     }
 
     /// Returns the logged steps with the silent steps added back. A silent step neither sends
     /// nor receives, so it is missing from the log. Each is inserted before its host's next
     /// logged step.
     private static List<AtomicStep> withSilentSteps(
-            Map<String, List<Trace.Transition>> stepsByHost, List<AtomicStep> steps) {
-        var lastStepOfHost = new HashMap<String, Integer>();
+            Map<String, List<Trace.Transition>> stepsByHost, List<AtomicStep> atomicSteps) {
+        var lastStepNumberByHost = new HashMap<String, Integer>();
         var mergedSteps = new ArrayList<AtomicStep>();
-        for (var step : steps) {
-            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, mergedSteps);
+        for (var step : atomicSteps) {
+            addSilentSteps(step.host(), lastStepNumberByHost, step.stepNumber() - 1, mergedSteps);
             mergedSteps.add(step);
-            lastStepOfHost.put(step.host(), step.step());
+            lastStepNumberByHost.put(step.host(), step.stepNumber());
         }
-        stepsByHost.forEach((host, hostSteps) ->
-                addSilentSteps(host, lastStepOfHost, hostSteps.size(), mergedSteps));
+        stepsByHost.forEach((hostName, hostSteps) ->
+                addSilentSteps(hostName, lastStepNumberByHost, hostSteps.size(), mergedSteps));
         return mergedSteps;
     }
 
     private static void addSilentSteps(
-            String host,
-            Map<String, Integer> lastStepOfHost,
-            int last,
-            List<AtomicStep> targetList) {
-        for (int step = lastStepOfHost.getOrDefault(host, 0) + 1; step <= last; step++) {
-            targetList.add(new AtomicStep(host, step, List.of()));
+            String hostName,
+            Map<String, Integer> lastStepNumberByHost,
+            int lastStepNumber,
+            List<AtomicStep> mergedSteps) {
+        for (int stepNumber = lastStepNumberByHost.getOrDefault(hostName, 0) + 1;
+                stepNumber <= lastStepNumber;
+                stepNumber++) {
+            mergedSteps.add(new AtomicStep(hostName, stepNumber, List.of()));
         }
     }
 
-    private static Object stateOf(Trace.Transition transition, AtomicStep step) {
+    private static Object hostStateAfter(Trace.Transition transition, AtomicStep step) {
         return transition.after().hosts().stream()
-                .filter(at -> at.id().toString().equals(step.host()))
+                .filter(hostState -> hostState.id().toString().equals(step.host()))
                 .findFirst()
                 .orElseThrow()
                 .state();
     }
 
-    private static Map<String, List<Trace.Transition>> byHost(Trace trace) {
+    private static Map<String, List<Trace.Transition>> transitionsByHost(Trace trace) {
         var transitionsByHost = new LinkedHashMap<String, List<Trace.Transition>>();
         for (var transition : trace.transitions()) {
             if (transition.step() instanceof Step.Taken hostStep) {

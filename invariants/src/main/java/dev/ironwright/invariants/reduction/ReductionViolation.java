@@ -4,10 +4,14 @@ import java.util.Locale;
 
 /// Two events of an I/O log whose order prevents its steps from being treated as atomic.
 ///
-/// @param place the zero-based index of the first event
-/// @param otherPlace the index of the second event
+/// @param firstEventIndex the zero-based index of the first event
+/// @param secondEventIndex the index of the second event
 public record ReductionViolation(
-        Rule rule, IoEvent first, int place, IoEvent second, int otherPlace) {
+        Rule rule,
+        IoEvent firstEvent,
+        int firstEventIndex,
+        IoEvent secondEvent,
+        int secondEventIndex) {
 
     /// The rules that an I/O log must obey to be reducible to atomic steps.
     public enum Rule {
@@ -31,7 +35,7 @@ public record ReductionViolation(
         }
 
         /// The rule in words.
-        public String words() {
+        public String description() {
             return description;
         }
     }

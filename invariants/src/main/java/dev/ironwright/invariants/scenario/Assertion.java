@@ -12,18 +12,18 @@ public sealed interface Assertion {
 
     /// An assertion that can be evaluated on a state alone, without the model or the preceding
     /// trace.
-    sealed interface OfState extends Assertion {
+    sealed interface StateAssertion extends Assertion {
 
         /// Returns the failure message, or empty if the assertion holds in the state.
-        Optional<String> failure(GlobalState state);
+        Optional<String> failureMessage(GlobalState state);
     }
 
     /// Asserts a comparison on a field of the state.
-    record That(Condition condition) implements OfState {
+    record FieldComparison(FieldCondition condition) implements StateAssertion {
 
         @Override
-        public Optional<String> failure(GlobalState state) {
-            return condition.failure(state);
+        public Optional<String> failureMessage(GlobalState state) {
+            return condition.failureMessage(state);
         }
 
         @Override
@@ -33,104 +33,108 @@ public sealed interface Assertion {
     }
 
     /// A conjunction of assertions about a state.
-    record All(List<OfState> parts) implements OfState {
+    record Conjunction(List<StateAssertion> conjuncts) implements StateAssertion {
 
-        public All {
-            parts = List.copyOf(parts);
+        public Conjunction {
+            conjuncts = List.copyOf(conjuncts);
         }
 
         @Override
-        public Optional<String> failure(GlobalState state) {
-            return parts.stream().flatMap(it -> it.failure(state).stream()).findFirst();
+        public Optional<String> failureMessage(GlobalState state) {
+            return conjuncts.stream().flatMap(it -> it.failureMessage(state).stream()).findFirst();
         }
 
         @Override
         public String toString() {
-            return parts.stream().map(OfState::toString).collect(joining(" and "));
+            return conjuncts.stream().map(StateAssertion::toString).collect(joining(" and "));
         }
     }
 
     /// Asserts that a step is enabled.
-    record Enabled(StepPattern move) implements Assertion {
+    record StepEnabled(StepPattern stepPattern) implements Assertion {
 
         @Override
         public String toString() {
-            return "enabled " + move;
+            return "enabled " + stepPattern;
         }
     }
 
     /// Asserts that a step is disabled, optionally for a specific reason.
-    record NotEnabled(StepPattern move, Optional<String> reason) implements Assertion {
+    record StepDisabled(StepPattern stepPattern, Optional<String> disabledReason)
+            implements Assertion {
 
         @Override
         public String toString() {
-            return "not enabled " + move + reason.map(why -> " because " + why).orElse("");
+            return "not enabled "
+                    + stepPattern
+                    + disabledReason.map(reasonText -> " because " + reasonText).orElse("");
         }
     }
 
     /// Asserts that the state satisfies a reachability goal.
-    record Reaches(String goal) implements Assertion {
+    record ReachesGoal(String goalName) implements Assertion {
 
         @Override
         public String toString() {
-            return "reaches " + goal;
+            return "reaches " + goalName;
         }
     }
 
     /// Asserts that the state or the last step violates a claim. Later violations of that claim
     /// do not fail the scenario.
-    record Violates(String claim) implements Assertion {
+    record ViolatesClaim(String claimName) implements Assertion {
 
         @Override
         public String toString() {
-            return "violates " + claim;
+            return "violates " + claimName;
         }
     }
 
     /// Asserts that the state and the last step satisfy a claim.
-    record Holds(String claim) implements Assertion {
+    record ClaimHolds(String claimName) implements Assertion {
 
         @Override
         public String toString() {
-            return "holds " + claim;
+            return "holds " + claimName;
         }
     }
 
     /// Asserts that a matching packet is in flight.
-    record InNetwork(PacketPattern packet) implements OfState {
+    record PacketInFlight(PacketPattern packetPattern) implements StateAssertion {
 
         @Override
-        public Optional<String> failure(GlobalState state) {
-            return state.network().stream().anyMatch(packet::matches)
+        public Optional<String> failureMessage(GlobalState state) {
+            return state.network().stream().anyMatch(packetPattern::matches)
                     ? Optional.empty()
                     : Optional.of("no such packet is in the network");
         }
 
         @Override
         public String toString() {
-            return "network has " + packet;
+            return "network has " + packetPattern;
         }
     }
 
     /// Asserts that no matching packet is in flight.
-    record NotInNetwork(PacketPattern packet) implements OfState {
+    record NoPacketInFlight(PacketPattern packetPattern) implements StateAssertion {
 
         @Override
-        public Optional<String> failure(GlobalState state) {
+        public Optional<String> failureMessage(GlobalState state) {
             return state.network().stream()
-                    .filter(packet::matches)
+                    .filter(packetPattern::matches)
                     .findFirst()
-                    .map(found -> PacketPattern.of(found) + " is in the network");
+                    .map(matchingPacket ->
+                            PacketPattern.exactPatternOf(matchingPacket) + " is in the network");
         }
 
         @Override
         public String toString() {
-            return "network has no " + packet;
+            return "network has no " + packetPattern;
         }
     }
 
     /// Asserts a deadlock: no step other than a fault is enabled, and the state is not final.
-    record Stuck() implements Assertion {
+    record Deadlocked() implements Assertion {
 
         @Override
         public String toString() {
@@ -139,7 +143,7 @@ public sealed interface Assertion {
     }
 
     /// Asserts that the model declares the state final.
-    record Finished() implements Assertion {
+    record InFinalState() implements Assertion {
 
         @Override
         public String toString() {

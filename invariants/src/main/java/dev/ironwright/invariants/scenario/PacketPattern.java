@@ -17,21 +17,21 @@ public record PacketPattern(
     }
 
     /// Returns the pattern that specifies a packet completely.
-    static PacketPattern of(Packet<?> packet) {
+    static PacketPattern exactPatternOf(Packet<?> packet) {
         return new PacketPattern(
                 Optional.of(packet.source().toString()),
                 Optional.of(packet.destination().toString()),
-                Optional.of(ValuePattern.of(packet.message())));
+                Optional.of(ValuePattern.exactPatternOf(packet.message())));
     }
 
     @Override
     public String toString() {
         return Stream.of(
                         source,
-                        destination.map(to -> "-> " + to),
+                        destination.map(destinationName -> "-> " + destinationName),
                         message.map(ValuePattern::toString))
                 .flatMap(Optional::stream)
-                .reduce((one, other) -> one + " " + other)
+                .reduce((leftText, rightText) -> leftText + " " + rightText)
                 .orElse("");
     }
 }

@@ -9,34 +9,34 @@ import java.util.regex.Pattern;
 final class QuotedText {
 
     /// The quantifiers are possessive, so that a long string does not overflow the stack.
-    static final Pattern PATTERN = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    static final Pattern QUOTED_STRING_PATTERN = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(u[0-9a-fA-F]{4}|.)");
-    private static final int HEX_DIGITS = 4;
+    private static final Pattern ESCAPE_PATTERN = Pattern.compile("\\\\(u[0-9a-fA-F]{4}|.)");
+    private static final int UNICODE_ESCAPE_DIGITS = 4;
     private static final int ZERO_WIDTH_NON_JOINER = 0x200C;
     private static final int ZERO_WIDTH_JOINER = 0x200D;
 
     private QuotedText() {}
 
     static String quote(String text) {
-        var quoted = new StringBuilder("\"");
-        text.codePoints().forEach(codePoint -> append(quoted, codePoint));
-        return quoted.append('"').toString();
+        var quotedText = new StringBuilder("\"");
+        text.codePoints().forEach(codePoint -> appendEscaped(quotedText, codePoint));
+        return quotedText.append('"').toString();
     }
 
-    private static void append(StringBuilder quoted, int codePoint) {
+    private static void appendEscaped(StringBuilder quotedText, int codePoint) {
         switch (codePoint) {
-            case '"', '\\' -> quoted.append('\\').appendCodePoint(codePoint);
-            case '\n' -> quoted.append("\\n");
-            case '\r' -> quoted.append("\\r");
-            case '\t' -> quoted.append("\\t");
+            case '"', '\\' -> quotedText.append('\\').appendCodePoint(codePoint);
+            case '\n' -> quotedText.append("\\n");
+            case '\r' -> quotedText.append("\\r");
+            case '\t' -> quotedText.append("\\t");
             default -> {
                 if (isInvisible(codePoint)) {
-                    for (char unit : Character.toChars(codePoint)) {
-                        quoted.append("\\u").append(HexFormat.of().toHexDigits(unit));
+                    for (char codeUnit : Character.toChars(codePoint)) {
+                        quotedText.append("\\u").append(HexFormat.of().toHexDigits(codeUnit));
                     }
                 } else {
-                    quoted.appendCodePoint(codePoint);
+                    quotedText.appendCodePoint(codePoint);
                 }
             }
         }
@@ -65,21 +65,22 @@ final class QuotedText {
 
     /// Decodes the escapes in the contents of a quoted string.
     static String unescape(String escapedText) {
-        return ESCAPE.matcher(escapedText)
+        return ESCAPE_PATTERN
+                .matcher(escapedText)
                 .replaceAll(match -> {
-                    var escaped = match.group(1);
+                    var escapeBody = match.group(1);
                     return Matcher.quoteReplacement(
-                            switch (escaped) {
+                            switch (escapeBody) {
                                 case "n" -> "\n";
                                 case "r" -> "\r";
                                 case "t" -> "\t";
                                 default ->
-                                        escaped.length() > HEX_DIGITS
+                                        escapeBody.length() > UNICODE_ESCAPE_DIGITS
                                                 ? Character.toString(
                                                         (char)
                                                                 HexFormat.fromHexDigits(
-                                                                        escaped, 1, 5))
-                                                : escaped;
+                                                                        escapeBody, 1, 5))
+                                                : escapeBody;
                             });
                 });
     }

@@ -14,120 +14,136 @@ import java.util.Optional;
 ///
 /// @param trace the visible part of the execution; empty if there is no visible initial state
 /// @param notes the notes, in order
-/// @param checks the assertions that were reached, in order
+/// @param checkResults the assertions that were reached, in order
 /// @param questions all questions, in order
-/// @param broken the first violation of each claim that the scenario does not expect to fail
-/// @param stop the reason why the replay ended early, if it did
+/// @param unexpectedViolations the first violation of each claim that the scenario does not
+///     expect to fail
+/// @param earlyStop the reason why the replay ended early, if it did
 public record ReplayResult(
         Scenario scenario,
         Optional<Trace> trace,
-        List<Note> notes,
-        List<CheckResult> checks,
-        List<Question> questions,
-        List<Broken> broken,
-        Optional<Stop> stop) {
+        List<PositionedNote> notes,
+        List<CheckResult> checkResults,
+        List<GradedQuestion> questions,
+        List<UnexpectedViolation> unexpectedViolations,
+        Optional<EarlyStop> earlyStop) {
 
     /// A scenario's note and the number of steps after which it is shown.
-    public record Note(int position, Line.Note line) {}
+    public record PositionedNote(int stepCount, ScenarioLine.NoteLine line) {}
 
     /// A scenario's assertion and its result.
     ///
-    /// @param found the failure message; empty if the assertion holds
-    public record CheckResult(int position, Line.Check line, Optional<String> found) {
+    /// @param failureMessage the failure message; empty if the assertion holds
+    public record CheckResult(
+            int stepCount, ScenarioLine.CheckLine line, Optional<String> failureMessage) {
 
         public boolean passed() {
-            return found.isEmpty();
+            return failureMessage.isEmpty();
         }
     }
 
     /// A scenario's `ask:` question and the result of grading its answer.
-    public record Question(int position, Line.Ask line, AnswerGrade answer) {}
+    public record GradedQuestion(
+            int stepCount, ScenarioLine.QuestionLine line, AnswerGrade grade) {}
 
     /// A claim violation that the scenario does not declare with `check: violates`.
     ///
-    /// @param tuple the claim's record with the violating values, as text
-    /// @param line the line number of the step that caused it
-    public record Broken(int position, int line, String claim, String tuple) {}
+    /// @param bindingText the claim's record with the violating values, as text
+    /// @param lineNumber the line number of the step that caused it
+    public record UnexpectedViolation(
+            int stepCount, int lineNumber, String claimName, String bindingText) {}
 
     /// A scenario line that could not be executed.
     ///
-    /// @param why the reason, without a trailing period
-    /// @param instead suggested replacements, in scenario syntax
-    public record Stop(int position, Line line, String why, List<String> instead) {}
+    /// @param reason the reason, without a trailing period
+    /// @param suggestedLines suggested replacements, in scenario syntax
+    public record EarlyStop(
+            int stepCount, ScenarioLine line, String reason, List<String> suggestedLines) {}
 
     public ReplayResult {
         notes = List.copyOf(notes);
-        checks = List.copyOf(checks);
+        checkResults = List.copyOf(checkResults);
         questions = List.copyOf(questions);
-        broken = List.copyOf(broken);
+        unexpectedViolations = List.copyOf(unexpectedViolations);
     }
 
     /// Returns whether the replay reached the end and all assertions hold. Questions may be
     /// unanswered.
     public boolean passed() {
-        return problems().isEmpty();
+        return failureMessages().isEmpty();
     }
 
     /// Returns the first question without a correct answer. The states that lead to it are
     /// hidden.
-    public Optional<Question> next() {
-        return questions.stream().filter(each -> each.answer() != AnswerGrade.RIGHT).findFirst();
+    public Optional<GradedQuestion> firstUnsolvedQuestion() {
+        return questions.stream()
+                .filter(question -> question.grade() != AnswerGrade.RIGHT)
+                .findFirst();
     }
 
     /// Returns the first question with the given grade.
-    public Optional<Question> first(AnswerGrade answer) {
-        return questions.stream().filter(each -> each.answer() == answer).findFirst();
+    public Optional<GradedQuestion> firstQuestionWithGrade(AnswerGrade grade) {
+        return questions.stream().filter(question -> question.grade() == grade).findFirst();
     }
 
     /// Returns the number of questions with the given grade.
-    public int count(AnswerGrade answer) {
-        return (int) questions.stream().filter(each -> each.answer() == answer).count();
+    public int countQuestionsWithGrade(AnswerGrade grade) {
+        return (int) questions.stream().filter(question -> question.grade() == grade).count();
     }
 
     /// Describes each failure, with its file and line.
-    public List<String> problems() {
-        var problems = new ArrayList<String>();
-        for (var check : checks) {
-            check.found()
-                    .ifPresent(found ->
-                            problems.add(
-                                    location(check.line().number())
+    public List<String> failureMessages() {
+        var failureMessages = new ArrayList<String>();
+        for (var check : checkResults) {
+            check.failureMessage()
+                    .ifPresent(failureMessage ->
+                            failureMessages.add(
+                                    locationPrefix(check.line().lineNumber())
                                             + check.line()
                                             + " failed: "
-                                            + found));
+                                            + failureMessage));
         }
-        for (var each : questions) {
-            switch (each.answer()) {
+        for (var finding : questions) {
+            switch (finding.grade()) {
                 case WRONG ->
-                        problems.add(location(each.line().number()) + each.line() + " is wrong");
+                        failureMessages.add(
+                                locationPrefix(finding.line().lineNumber())
+                                        + finding.line()
+                                        + " is wrong");
                 case NO_SUCH_PLACE ->
-                        problems.add(
-                                location(each.line().number())
-                                        + each.line()
+                        failureMessages.add(
+                                locationPrefix(finding.line().lineNumber())
+                                        + finding.line()
                                         + " cannot be answered: the path does not exist"
                                         + " in the state");
                 case RIGHT, OPEN -> {}
             }
         }
-        for (var each : broken) {
-            problems.add(
-                    location(each.line())
+        for (var finding : unexpectedViolations) {
+            failureMessages.add(
+                    locationPrefix(finding.lineNumber())
                             + ("claim %s is violated by %s; if this is expected, add"
                                             + " `check: violates %s`")
-                                    .formatted(each.claim(), each.tuple(), each.claim()));
+                                    .formatted(
+                                            finding.claimName(),
+                                            finding.bindingText(),
+                                            finding.claimName()));
         }
-        stop.ifPresent(it -> problems.add(location(it.line().number()) + describe(it)));
-        return problems;
+        earlyStop.ifPresent(
+                it -> failureMessages.add(locationPrefix(it.line().lineNumber()) + describe(it)));
+        return failureMessages;
     }
 
-    private static String describe(Stop stop) {
-        var message = "%s is not possible: %s".formatted(stop.line(), stop.why());
-        return stop.instead().isEmpty()
+    private static String describe(EarlyStop earlyStop) {
+        var message = "%s is not possible: %s".formatted(earlyStop.line(), earlyStop.reason());
+        return earlyStop.suggestedLines().isEmpty()
                 ? message
-                : message + "; try one of:\n    " + String.join("\n    ", stop.instead());
+                : message
+                        + "; try one of:\n    "
+                        + String.join("\n    ", earlyStop.suggestedLines());
     }
 
-    private String location(int line) {
-        return scenario.name() + ":" + line + ": ";
+    private String locationPrefix(int lineNumber) {
+        return scenario.fileName() + ":" + lineNumber + ": ";
     }
 }

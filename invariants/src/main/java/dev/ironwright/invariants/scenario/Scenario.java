@@ -28,62 +28,68 @@ import java.util.stream.Stream;
 /// check: acceptor0.promised == 1
 /// ```
 ///
-/// @param name the file name, for error messages
+/// @param fileName the file name, for error messages
 /// @param title the first line
-/// @param story the description below the title
-/// @param model the model's name, as on the command line
-/// @param settings the bounds that override the defaults, in file order
+/// @param description the description below the title
+/// @param modelName the model's name, as on the command line
+/// @param boundSettings the bounds that override the defaults, in file order
 /// @param network the network that overrides the model's own, if any
 /// @param lines the body, in order
 public record Scenario(
-        String name,
+        String fileName,
         String title,
-        String story,
-        String model,
-        Map<String, String> settings,
+        String description,
+        String modelName,
+        Map<String, String> boundSettings,
         Optional<Network> network,
-        List<Line> lines) {
+        List<ScenarioLine> lines) {
 
     public Scenario {
-        settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+        boundSettings = Collections.unmodifiableMap(new LinkedHashMap<>(boundSettings));
         lines = List.copyOf(lines);
     }
 
     /// Reads a scenario.
     ///
-    /// @param name the file name, for error messages
+    /// @param fileName the file name, for error messages
     /// @throws ScenarioException if a line is malformed
-    public static Scenario parse(String name, String text) {
-        return ScenarioReader.read(name, text);
+    public static Scenario parse(String fileName, String text) {
+        return ScenarioReader.read(fileName, text);
     }
 
     /// Creates a scenario from the steps of a trace, without notes or assertions.
     ///
-    /// @param model the model's name, as on the command line
-    public static Scenario of(
-            String title, String story, String model, Instance instance, Trace trace) {
+    /// @param modelName the model's name, as on the command line
+    public static Scenario fromTrace(
+            String title,
+            String description,
+            String modelName,
+            Instance modelInstance,
+            Trace trace) {
         var emptyScenario =
                 new Scenario(
                         "scenario",
                         title.isBlank() ? "Untitled" : title.strip().replaceAll("\\R", " "),
-                        story.strip(),
-                        model,
-                        ScenarioWriter.settings(model, instance),
-                        ScenarioWriter.network(instance),
+                        description.strip(),
+                        modelName,
+                        ScenarioWriter.nonDefaultSettings(modelName, modelInstance),
+                        ScenarioWriter.nonDefaultNetwork(modelInstance),
                         List.of());
-        return emptyScenario.withLines(new ScenarioWriter(instance).lines(trace));
+        return emptyScenario.withLines(new ScenarioWriter(modelInstance).scenarioLinesOf(trace));
     }
 
     /// Returns the scenario's text, which [#parse] reads back.
-    public String text() {
+    public String toText() {
         var text = new StringBuilder(title).append('\n');
-        if (!story.isEmpty()) {
-            text.append(escapeModelLines(story)).append('\n');
+        if (!description.isEmpty()) {
+            text.append(escapeModelLines(description)).append('\n');
         }
-        text.append("\nmodel: ").append(model).append('\n');
-        settings.forEach((bound, value) ->
-                text.append("set: %s=%s\n".formatted(bound, ScenarioReader.setting(value))));
-        network.ifPresent(kind -> text.append("network: ").append(kind.label()).append('\n'));
+        text.append("\nmodel: ").append(modelName).append('\n');
+        boundSettings.forEach((boundName, value) ->
+                text.append(
+                        "set: %s=%s\n".formatted(boundName, ScenarioReader.encodeSetting(value))));
+        network.ifPresent(
+                networkKind -> text.append("network: ").append(networkKind.label()).append('\n'));
         if (!lines.isEmpty()) {
             text.append('\n');
         }
@@ -93,63 +99,74 @@ public record Scenario(
 
     /// Indents each line of the scenario's description that begins with `model:`. The parser
     /// would otherwise take such a line for the start of the file's header.
-    private static String escapeModelLines(String story) {
-        return story.replaceAll("(?m)^model:", " model:");
+    private static String escapeModelLines(String description) {
+        return description.replaceAll("(?m)^model:", " model:");
     }
 
     /// Returns a copy with other lines, renumbered to match its text.
-    public Scenario withLines(List<Line> newLines) {
-        var updatedScenario = new Scenario(name, title, story, model, settings, network, newLines);
-        return parse(name, updatedScenario.text());
+    public Scenario withLines(List<ScenarioLine> newLines) {
+        var updatedScenario =
+                new Scenario(
+                        fileName, title, description, modelName, boundSettings, network, newLines);
+        return parse(fileName, updatedScenario.toText());
     }
 
     /// Returns a copy with the bounds and network of an instance.
-    public Scenario within(Instance instance) {
+    public Scenario withBoundsOf(Instance modelInstance) {
         var updatedScenario =
                 new Scenario(
-                        name,
+                        fileName,
                         title,
-                        story,
-                        model,
-                        ScenarioWriter.settings(model, instance),
-                        ScenarioWriter.network(instance),
+                        description,
+                        modelName,
+                        ScenarioWriter.nonDefaultSettings(modelName, modelInstance),
+                        ScenarioWriter.nonDefaultNetwork(modelInstance),
                         lines);
-        return parse(name, updatedScenario.text());
+        return parse(fileName, updatedScenario.toText());
     }
 
     /// Returns the number of steps before the `lift bounds` line, if there is one.
-    public OptionalInt stepsWithinBounds() {
-        return lines.stream().anyMatch(Line.Lift.class::isInstance)
+    public OptionalInt stepCountWithinBounds() {
+        return lines.stream().anyMatch(ScenarioLine.LiftBoundsLine.class::isInstance)
                 ? OptionalInt.of(
                         (int)
                                 lines.stream()
-                                        .takeWhile(line -> !(line instanceof Line.Lift))
-                                        .filter(Line.Play.class::isInstance)
+                                        .takeWhile(line ->
+                                                !(line instanceof ScenarioLine.LiftBoundsLine))
+                                        .filter(ScenarioLine.StepLine.class::isInstance)
                                         .count())
                 : OptionalInt.empty();
     }
 
     /// Returns a copy with a line appended.
-    public Scenario and(Line line) {
+    public Scenario withLineAppended(ScenarioLine line) {
         return withLines(Stream.concat(lines.stream(), Stream.of(line)).toList());
     }
 
     /// Returns a copy extended by a trace that starts in its last state.
-    public Scenario then(Instance instance, Trace continuation) {
+    public Scenario extendedBy(Instance modelInstance, Trace continuation) {
         return withLines(
-                Stream.concat(lines.stream(), steps(instance, continuation).stream()).toList());
+                Stream.concat(lines.stream(), stepLinesOf(modelInstance, continuation).stream())
+                        .toList());
     }
 
     /// Returns a line for each step of a trace, which may start in any state.
-    public static List<Line> steps(Instance instance, Trace trace) {
-        return new ScenarioWriter(instance).steps(trace);
+    public static List<ScenarioLine> stepLinesOf(Instance modelInstance, Trace trace) {
+        return new ScenarioWriter(modelInstance).stepLinesOf(trace);
     }
 
     /// Returns a copy with another title and description.
-    public Scenario told(String newTitle, String newStory) {
+    public Scenario withTitleAndDescription(String newTitle, String newDescription) {
         var updatedScenario =
-                new Scenario(name, newTitle, newStory, model, settings, network, lines);
-        return parse(name, updatedScenario.text());
+                new Scenario(
+                        fileName,
+                        newTitle,
+                        newDescription,
+                        modelName,
+                        boundSettings,
+                        network,
+                        lines);
+        return parse(fileName, updatedScenario.toText());
     }
 
     /// Instantiates a model with this scenario's bounds and network.
@@ -157,9 +174,9 @@ public record Scenario(
     /// @param defaultSettings defaults for the bounds that the scenario omits, such as those of a
     ///   variant
     /// @throws IllegalArgumentException when a setting is unknown, unreadable or out of range
-    public Instance instance(Model loadedModel, Map<String, String> defaultSettings) {
+    public Instance instantiate(Model loadedModel, Map<String, String> defaultSettings) {
         var mergedSettings = new LinkedHashMap<>(defaultSettings);
-        mergedSettings.putAll(settings);
+        mergedSettings.putAll(boundSettings);
         return loadedModel.within(mergedSettings, network);
     }
 }

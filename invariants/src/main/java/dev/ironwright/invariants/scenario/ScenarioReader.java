@@ -12,20 +12,20 @@ import java.util.Optional;
 /// Parses a scenario file into a [Scenario].
 final class ScenarioReader {
 
-    private final String file;
+    private final String fileName;
     private final List<String> lines;
-    private final Map<String, String> settings = new LinkedHashMap<>();
-    private final List<Line> body = new ArrayList<>();
+    private final Map<String, String> boundSettings = new LinkedHashMap<>();
+    private final List<ScenarioLine> bodyLines = new ArrayList<>();
     private Optional<Network> network = Optional.empty();
     private int lineIndex;
 
-    private ScenarioReader(String file, List<String> lines) {
-        this.file = file;
+    private ScenarioReader(String fileName, List<String> lines) {
+        this.fileName = fileName;
         this.lines = lines;
     }
 
-    static Scenario read(String file, String text) {
-        return new ScenarioReader(file, text.lines().map(String::stripTrailing).toList())
+    static Scenario read(String fileName, String text) {
+        return new ScenarioReader(fileName, text.lines().map(String::stripTrailing).toList())
                 .readScenario();
     }
 
@@ -44,7 +44,7 @@ final class ScenarioReader {
         if (title.isEmpty()) {
             throw syntaxError(1, "the scenario has no title; add one as the first line");
         }
-        var model = valueAfter("model:");
+        var modelName = readValueAfter("model:");
         readHeader();
         while (lineIndex < lines.size()) {
             readBodyLine();
@@ -52,19 +52,19 @@ final class ScenarioReader {
         dropTrailingBlanks();
         var introduction = String.join("\n", introLines).strip();
         return new Scenario(
-                file,
+                fileName,
                 title.get(),
                 introduction.substring(title.get().strip().length()).strip(),
-                model,
-                settings,
+                modelName,
+                boundSettings,
                 network,
-                body);
+                bodyLines);
     }
 
-    private String valueAfter(String key) {
-        var value = lines.get(lineIndex).substring(key.length()).strip();
+    private String readValueAfter(String linePrefix) {
+        var value = lines.get(lineIndex).substring(linePrefix.length()).strip();
         if (value.isEmpty()) {
-            throw syntaxError(lineIndex + 1, "expected a value after " + key);
+            throw syntaxError(lineIndex + 1, "expected a value after " + linePrefix);
         }
         lineIndex++;
         return value;
@@ -73,9 +73,9 @@ final class ScenarioReader {
     private void readHeader() {
         while (lineIndex < lines.size()) {
             if (lines.get(lineIndex).startsWith("set:")) {
-                setting();
+                readSettingLine();
             } else if (lines.get(lineIndex).startsWith("network:")) {
-                network = Optional.of(network(lineIndex + 1, valueAfter("network:")));
+                network = Optional.of(parseNetwork(lineIndex + 1, readValueAfter("network:")));
             } else {
                 break;
             }
@@ -85,42 +85,42 @@ final class ScenarioReader {
         }
     }
 
-    private void setting() {
+    private void readSettingLine() {
         int lineNumber = lineIndex + 1;
-        var setting = valueAfter("set:").split("=", 2);
-        if (setting.length < 2) {
+        var nameAndValue = readValueAfter("set:").split("=", 2);
+        if (nameAndValue.length < 2) {
             throw syntaxError(lineNumber, "the setting has no value; write `set: name=value`");
         }
-        settings.put(setting[0].strip(), decodeSetting(setting[1].strip()));
+        boundSettings.put(nameAndValue[0].strip(), decodeSetting(nameAndValue[1].strip()));
     }
 
     /// Decodes the value on a `set:` line of a scenario file. A quoted value that contains a
     /// backslash is unquoted and unescaped; any other value is returned unchanged.
     private static String decodeSetting(String encodedValue) {
-        var quoted = QuotedText.PATTERN.matcher(encodedValue);
-        return encodedValue.contains("\\") && quoted.matches()
-                ? QuotedText.unescape(quoted.group(1))
+        var quotedMatcher = QuotedText.QUOTED_STRING_PATTERN.matcher(encodedValue);
+        return encodedValue.contains("\\") && quotedMatcher.matches()
+                ? QuotedText.unescape(quotedMatcher.group(1))
                 : encodedValue;
     }
 
     /// Encodes a bound's value on one line, quoting it only if it would not be read back
     /// unchanged.
-    static String setting(String value) {
+    static String encodeSetting(String value) {
         return QuotedText.isPrintable(value) && decodeSetting(value).equals(value)
                 ? value
                 : QuotedText.quote(value);
     }
 
-    private Network network(int lineNumber, String label) {
+    private Network parseNetwork(int lineNumber, String networkLabel) {
         return Arrays.stream(Network.values())
-                .filter(each -> each.label().equals(label))
+                .filter(networkKind -> networkKind.label().equals(networkLabel))
                 .findFirst()
                 .orElseThrow(() ->
                         syntaxError(
                                 lineNumber,
                                 "unknown network %s; use one of %s"
                                         .formatted(
-                                                label,
+                                                networkLabel,
                                                 Arrays.stream(Network.values())
                                                         .map(Network::label)
                                                         .toList())));
@@ -130,7 +130,7 @@ final class ScenarioReader {
         int lineNumber = lineIndex + 1;
         var text = new StringBuilder(lines.get(lineIndex++));
         if (text.toString().startsWith("note:")) {
-            for (int end = endOfNote(); lineIndex < end; lineIndex++) {
+            for (int noteEndIndex = noteEndIndex(); lineIndex < noteEndIndex; lineIndex++) {
                 text.append('\n').append(lines.get(lineIndex).strip());
             }
         }
@@ -139,32 +139,32 @@ final class ScenarioReader {
                     lineNumber,
                     "set: and network: are not allowed here; move the line directly below model:");
         }
-        body.add(LineReader.read(file, lineNumber, text.toString()));
+        bodyLines.add(ScenarioLineParser.parseLine(fileName, lineNumber, text.toString()));
     }
 
     /// Returns the index of the first line after the current `note:`. A note continues over
     /// indented lines, including any blank lines between them.
-    private int endOfNote() {
-        int end = lineIndex;
-        for (int next = lineIndex; next < lines.size(); next++) {
-            if (lines.get(next).startsWith(" ")) {
-                end = next + 1;
-            } else if (!lines.get(next).isBlank()) {
+    private int noteEndIndex() {
+        int noteEndIndex = lineIndex;
+        for (int nextLineIndex = lineIndex; nextLineIndex < lines.size(); nextLineIndex++) {
+            if (lines.get(nextLineIndex).startsWith(" ")) {
+                noteEndIndex = nextLineIndex + 1;
+            } else if (!lines.get(nextLineIndex).isBlank()) {
                 break;
             }
         }
-        return end;
+        return noteEndIndex;
     }
 
     private void dropTrailingBlanks() {
-        while (!body.isEmpty()
-                && body.getLast() instanceof Line.Blank(var _, var text)
+        while (!bodyLines.isEmpty()
+                && bodyLines.getLast() instanceof ScenarioLine.BlankOrComment(var _, var text)
                 && text.isEmpty()) {
-            body.removeLast();
+            bodyLines.removeLast();
         }
     }
 
-    private ScenarioException syntaxError(int line, String message) {
-        return new ScenarioException(file, line, message);
+    private ScenarioSyntaxException syntaxError(int lineNumber, String message) {
+        return new ScenarioSyntaxException(fileName, lineNumber, message);
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.scenario;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -22,45 +22,46 @@ import java.util.Set;
 /// This class is not thread-safe, and applies no timeout to the model's code.
 public final class ScenarioReplayer {
 
-    private final Instance instance;
-    private final Stepper stepper;
-    private final StepResolver defaultResolver;
+    private final Instance modelInstance;
+    private final SuccessorGenerator stepper;
+    private final StepPatternResolver defaultResolver;
 
-    public ScenarioReplayer(Instance instance) {
-        this.instance = instance;
-        stepper = new Stepper(instance);
-        defaultResolver = new StepResolver(instance, stepper);
+    public ScenarioReplayer(Instance modelInstance) {
+        this.modelInstance = modelInstance;
+        stepper = new SuccessorGenerator(modelInstance);
+        defaultResolver = new StepPatternResolver(modelInstance, stepper);
     }
 
     /// Replays a scenario to its end, or to the first line that cannot be executed.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when a step or claim of the model fails
-    public ReplayResult follow(Scenario scenario) {
-        return HiddenStates.without(followOpenly(scenario));
+    /// @throws dev.ironwright.protocols.model.MistakeException when a step or claim of the model
+    ///     fails
+    public ReplayResult replay(Scenario scenario) {
+        return AnswerSpoilerFilter.withoutRevealingStates(replayRevealingAnswers(scenario));
     }
 
-    /// Like [#follow], but also reveals the states that give away the answers to questions.
-    public ReplayResult followOpenly(Scenario scenario) {
+    /// Like [#replay], but also reveals the states that give away the answers to questions.
+    public ReplayResult replayRevealingAnswers(Scenario scenario) {
         return new ReplayRun(scenario).run();
     }
 
     /// Returns the correct answer to a question in scenario syntax, unless the replay stops before
     /// it or its path does not exist.
-    public Optional<String> solution(Scenario scenario, ReplayResult.Question question) {
-        return followOpenly(scenario)
+    public Optional<String> correctAnswer(Scenario scenario, ReplayResult.GradedQuestion question) {
+        return replayRevealingAnswers(scenario)
                 .trace()
-                .filter(trace -> question.position() < trace.length())
+                .filter(trace -> question.stepCount() < trace.length())
                 .flatMap(trace ->
-                        new Lookup(trace.states().get(question.position()))
-                                .text(question.line().place()));
+                        new StatePathResolver(trace.states().get(question.stepCount()))
+                                .valueTextAt(question.line().valuePath()));
     }
 
     /// Returns the transition from a state that a step pattern selects.
     ///
     /// @return the transition, or empty unless exactly one matches
-    public Optional<Trace.Transition> step(GlobalState state, StepPattern stepPattern) {
-        return defaultResolver.choose(state, stepPattern)
-                        instanceof StepResolver.Choice.One(var transition)
+    public Optional<Trace.Transition> selectTransition(GlobalState state, StepPattern stepPattern) {
+        return defaultResolver.resolve(state, stepPattern)
+                        instanceof StepPatternResolver.StepResolution.UniqueMatch(var transition)
                 ? Optional.of(transition)
                 : Optional.empty();
     }
@@ -69,14 +70,16 @@ public final class ScenarioReplayer {
     private final class ReplayRun {
 
         private final Scenario scenario;
-        private final Set<String> expectedViolations = new HashSet<>();
-        private StepResolver resolver = defaultResolver;
-        private AssertionChecker checker =
-                new AssertionChecker(instance, stepper, defaultResolver, expectedViolations);
-        private final List<ReplayResult.Note> notes = new ArrayList<>();
-        private final List<ReplayResult.CheckResult> checks = new ArrayList<>();
-        private final List<ReplayResult.Question> questions = new ArrayList<>();
-        private final List<ReplayResult.Broken> unexpectedViolations = new ArrayList<>();
+        private final Set<String> expectedViolatedClaims = new HashSet<>();
+        private StepPatternResolver stepResolver = defaultResolver;
+        private AssertionChecker assertionChecker =
+                new AssertionChecker(
+                        modelInstance, stepper, defaultResolver, expectedViolatedClaims);
+        private final List<ReplayResult.PositionedNote> notes = new ArrayList<>();
+        private final List<ReplayResult.CheckResult> checkResults = new ArrayList<>();
+        private final List<ReplayResult.GradedQuestion> questions = new ArrayList<>();
+        private final List<ReplayResult.UnexpectedViolation> unexpectedViolations =
+                new ArrayList<>();
 
         ReplayRun(Scenario scenario) {
             this.scenario = scenario;
@@ -85,115 +88,135 @@ public final class ScenarioReplayer {
         ReplayResult run() {
             var startStates = matchingInitialStates();
             if (startStates.size() != 1) {
-                return result(Optional.empty(), Optional.of(startSelectionError(startStates)));
+                return buildResult(Optional.empty(), Optional.of(startSelectionError(startStates)));
             }
             var trace = new Trace(startStates.getFirst(), List.of());
-            int lastStepLine = 1;
+            int lastStepLineNumber = 1;
             for (var line : scenario.lines()) {
-                if (line instanceof Line.Play(var lineNumber, var stepPattern)) {
-                    recordViolations(trace, lastStepLine);
-                    lastStepLine = lineNumber;
-                    switch (resolver.choose(trace.last(), stepPattern)) {
-                        case StepResolver.Choice.One(var next) -> trace = trace.then(next);
-                        case StepResolver.Choice.None(var reason, var suggestions) -> {
-                            var stop =
-                                    new ReplayResult.Stop(
+                if (line instanceof ScenarioLine.StepLine(var lineNumber, var stepPattern)) {
+                    recordViolations(trace, lastStepLineNumber);
+                    lastStepLineNumber = lineNumber;
+                    switch (stepResolver.resolve(trace.last(), stepPattern)) {
+                        case StepPatternResolver.StepResolution.UniqueMatch(var nextTransition) ->
+                                trace = trace.then(nextTransition);
+                        case StepPatternResolver.StepResolution.NoUniqueMatch(
+                                        var reason,
+                                        var suggestions) -> {
+                            var earlyStop =
+                                    new ReplayResult.EarlyStop(
                                             stepCount(trace), line, reason, suggestions);
-                            return result(Optional.of(trace), Optional.of(stop));
+                            return buildResult(Optional.of(trace), Optional.of(earlyStop));
                         }
                     }
                 } else {
-                    processAnnotation(line, trace);
+                    processNonStepLine(line, trace);
                 }
             }
-            recordViolations(trace, lastStepLine);
-            return result(Optional.of(trace), Optional.empty());
+            recordViolations(trace, lastStepLineNumber);
+            return buildResult(Optional.of(trace), Optional.empty());
         }
 
-        private void processAnnotation(Line line, Trace trace) {
+        private void processNonStepLine(ScenarioLine line, Trace trace) {
             switch (line) {
-                case Line.Note note -> notes.add(new ReplayResult.Note(stepCount(trace), note));
-                case Line.Check check ->
-                        checks.add(
+                case ScenarioLine.NoteLine noteLine ->
+                        notes.add(new ReplayResult.PositionedNote(stepCount(trace), noteLine));
+                case ScenarioLine.CheckLine checkLine ->
+                        checkResults.add(
                                 new ReplayResult.CheckResult(
                                         stepCount(trace),
-                                        check,
-                                        checker.failure(check.assertion(), trace)));
-                case Line.Ask ask ->
+                                        checkLine,
+                                        assertionChecker.failureMessage(
+                                                checkLine.assertion(), trace)));
+                case ScenarioLine.QuestionLine questionLine ->
                         questions.add(
-                                new ReplayResult.Question(
+                                new ReplayResult.GradedQuestion(
                                         stepCount(trace),
-                                        ask,
-                                        new Lookup(trace.last()).answer(ask)));
-                case Line.Lift _ -> {
-                    var unboundedReplayer = new ScenarioReplayer(LiftedBounds.of(instance));
-                    resolver = unboundedReplayer.defaultResolver;
-                    checker =
+                                        questionLine,
+                                        new StatePathResolver(trace.last())
+                                                .gradeAnswer(questionLine)));
+                case ScenarioLine.LiftBoundsLine _ -> {
+                    var unboundedReplayer =
+                            new ScenarioReplayer(BoundLifter.liftBounds(modelInstance));
+                    stepResolver = unboundedReplayer.defaultResolver;
+                    assertionChecker =
                             new AssertionChecker(
-                                    unboundedReplayer.instance,
+                                    unboundedReplayer.modelInstance,
                                     unboundedReplayer.stepper,
-                                    resolver,
-                                    expectedViolations);
+                                    stepResolver,
+                                    expectedViolatedClaims);
                 }
-                case Line.Start _, Line.Play _, Line.Blank _ -> {}
+                case ScenarioLine.StartLine _,
+                        ScenarioLine.StepLine _,
+                        ScenarioLine.BlankOrComment _ -> {}
             }
         }
 
-        private void recordViolations(Trace trace, int line) {
-            checker.newViolations(trace)
+        private void recordViolations(Trace trace, int lineNumber) {
+            assertionChecker
+                    .newViolations(trace)
                     .forEach(it ->
                             unexpectedViolations.add(
-                                    new ReplayResult.Broken(
+                                    new ReplayResult.UnexpectedViolation(
                                             stepCount(trace),
-                                            line,
+                                            lineNumber,
                                             it.property(),
-                                            checker.text(it))));
+                                            assertionChecker.describeViolation(it))));
         }
 
         private List<GlobalState> matchingInitialStates() {
-            return stepper.initial().stream()
+            return stepper.initialStates().stream()
                     .filter(state ->
                             scenario.lines().stream()
-                                    .filter(Line.Start.class::isInstance)
-                                    .map(Line.Start.class::cast)
-                                    .allMatch(s -> s.assertion().failure(state).isEmpty()))
+                                    .filter(ScenarioLine.StartLine.class::isInstance)
+                                    .map(ScenarioLine.StartLine.class::cast)
+                                    .allMatch(startLine ->
+                                            startLine.assertion().failureMessage(state).isEmpty()))
                     .toList();
         }
 
-        private ReplayResult.Stop startSelectionError(List<GlobalState> startStates) {
-            var initialStates = stepper.initial();
+        private ReplayResult.EarlyStop startSelectionError(List<GlobalState> startStates) {
+            var initialStates = stepper.initialStates();
             var line =
                     scenario.lines().stream()
-                            .filter(Line.Start.class::isInstance)
+                            .filter(ScenarioLine.StartLine.class::isInstance)
                             .findFirst()
-                            .orElseGet(() -> new Line.Blank(1, "the start"));
+                            .orElseGet(() -> new ScenarioLine.BlankOrComment(1, "the start"));
             return startStates.isEmpty()
-                    ? new ReplayResult.Stop(
+                    ? new ReplayResult.EarlyStop(
                             0, line, "no initial state matches the `start:` conditions", List.of())
-                    : new ReplayResult.Stop(
+                    : new ReplayResult.EarlyStop(
                             0,
                             line,
                             "%d of %d initial states match; select one with `start:` lines"
                                     .formatted(startStates.size(), initialStates.size()),
-                            new ScenarioWriter(instance).startsOf(startStates));
+                            new ScenarioWriter(modelInstance).startLinesFor(startStates));
         }
 
-        private ReplayResult result(Optional<Trace> trace, Optional<ReplayResult.Stop> stop) {
+        private ReplayResult buildResult(
+                Optional<Trace> trace, Optional<ReplayResult.EarlyStop> earlyStop) {
             questions.addAll(unreachedQuestions());
             return new ReplayResult(
-                    scenario, trace, notes, checks, questions, unexpectedViolations, stop);
+                    scenario,
+                    trace,
+                    notes,
+                    checkResults,
+                    questions,
+                    unexpectedViolations,
+                    earlyStop);
         }
 
         /// Returns the scenario's `ask:` questions that were not reached because the replay
         /// stopped early.
-        private List<ReplayResult.Question> unreachedQuestions() {
-            var allQuestions = new ArrayList<ReplayResult.Question>();
-            int position = 0;
+        private List<ReplayResult.GradedQuestion> unreachedQuestions() {
+            var allQuestions = new ArrayList<ReplayResult.GradedQuestion>();
+            int stepCount = 0;
             for (var line : scenario.lines()) {
-                if (line instanceof Line.Play) {
-                    position++;
-                } else if (line instanceof Line.Ask ask) {
-                    allQuestions.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
+                if (line instanceof ScenarioLine.StepLine) {
+                    stepCount++;
+                } else if (line instanceof ScenarioLine.QuestionLine questionLine) {
+                    allQuestions.add(
+                            new ReplayResult.GradedQuestion(
+                                    stepCount, questionLine, AnswerGrade.OPEN));
                 }
             }
             return allQuestions.subList(questions.size(), allQuestions.size());

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
@@ -21,30 +21,31 @@ import java.util.function.Predicate;
 /// Writes an execution as the lines of a scenario.
 final class ScenarioWriter {
 
-    private final Stepper stepper;
-    private final StepPatternWriter writer;
+    private final SuccessorGenerator stepper;
+    private final StepPatternWriter stepPatternWriter;
 
-    ScenarioWriter(Instance instance) {
-        stepper = new Stepper(instance);
-        writer = new StepPatternWriter(instance);
+    ScenarioWriter(Instance modelInstance) {
+        stepper = new SuccessorGenerator(modelInstance);
+        stepPatternWriter = new StepPatternWriter(modelInstance);
     }
 
     /// Returns the `start:` lines, if the model has several initial states, and a line for
     /// each step.
-    List<Line> lines(Trace trace) {
-        var lines = new ArrayList<Line>();
-        startAssertions(trace.initial()).forEach(it -> lines.add(new Line.Start(0, it)));
-        lines.addAll(steps(trace));
+    List<ScenarioLine> scenarioLinesOf(Trace trace) {
+        var lines = new ArrayList<ScenarioLine>();
+        startAssertions(trace.initial())
+                .forEach(it -> lines.add(new ScenarioLine.StartLine(0, it)));
+        lines.addAll(stepLinesOf(trace));
         return lines;
     }
 
     /// Returns a line for each step.
-    List<Line> steps(Trace trace) {
-        var lines = new ArrayList<Line>();
+    List<ScenarioLine> stepLinesOf(Trace trace) {
+        var lines = new ArrayList<ScenarioLine>();
         var state = trace.initial();
         for (var transition : trace.transitions()) {
-            var stepPattern = writer.write(transition, stepper.successors(state));
-            lines.add(new Line.Play(0, stepPattern));
+            var stepPattern = stepPatternWriter.patternFor(transition, stepper.successors(state));
+            lines.add(new ScenarioLine.StepLine(0, stepPattern));
             state = transition.after();
         }
         return lines;
@@ -52,84 +53,99 @@ final class ScenarioWriter {
 
     /// Returns, for each initial state, the `start:` lines that distinguish it from the
     /// others.
-    List<String> startsOf(List<GlobalState> states) {
-        return states.stream()
+    List<String> startLinesFor(List<GlobalState> initialStates) {
+        return initialStates.stream()
                 .map(state ->
                         startAssertions(state).stream()
-                                .map(each -> "start: " + each)
+                                .map(assertion -> "start: " + assertion)
                                 .collect(joining("   ")))
                 .toList();
     }
 
     /// Returns assertions whose conjunction holds in this initial state and in no other.
-    private List<Assertion.OfState> startAssertions(GlobalState initial) {
-        var otherInitialStates = new ArrayList<>(stepper.initial());
-        otherInitialStates.remove(initial);
-        var chosenAssertions = new ArrayList<Assertion.OfState>();
-        for (var each : candidateAssertions(initial)) {
-            Predicate<GlobalState> isExcluded = other -> each.failure(other).isPresent();
+    private List<Assertion.StateAssertion> startAssertions(GlobalState initialState) {
+        var otherInitialStates = new ArrayList<>(stepper.initialStates());
+        otherInitialStates.remove(initialState);
+        var chosenAssertions = new ArrayList<Assertion.StateAssertion>();
+        for (var assertion : candidateAssertions(initialState)) {
+            Predicate<GlobalState> isExcluded =
+                    otherState -> assertion.failureMessage(otherState).isPresent();
             if (otherInitialStates.stream().anyMatch(isExcluded)) {
                 otherInitialStates.removeIf(isExcluded);
-                chosenAssertions.add(each);
+                chosenAssertions.add(assertion);
             }
         }
         return chosenAssertions;
     }
 
     /// Returns all assertions that could distinguish an initial state from the others.
-    private List<Assertion.OfState> candidateAssertions(GlobalState state) {
-        var candidates = new ArrayList<Assertion.OfState>();
+    private List<Assertion.StateAssertion> candidateAssertions(GlobalState state) {
+        var candidateAssertions = new ArrayList<Assertion.StateAssertion>();
         state.hosts()
-                .forEach(at -> candidates.addAll(fieldAssertions(at.id().toString(), at.state())));
-        state.shared().ifPresent(shared -> candidates.addAll(fieldAssertions("shared", shared)));
+                .forEach(hostState ->
+                        candidateAssertions.addAll(
+                                fieldAssertions(hostState.id().toString(), hostState.state())));
+        state.shared()
+                .ifPresent(sharedState ->
+                        candidateAssertions.addAll(fieldAssertions("shared", sharedState)));
         state.network()
                 .forEach(packet ->
-                        candidates.add(new Assertion.InNetwork(PacketPattern.of(packet))));
-        stepper.initial().stream()
-                .flatMap(other -> other.network().stream())
+                        candidateAssertions.add(
+                                new Assertion.PacketInFlight(
+                                        PacketPattern.exactPatternOf(packet))));
+        stepper.initialStates().stream()
+                .flatMap(otherState -> otherState.network().stream())
                 .distinct()
                 .filter(packet -> !state.network().contains(packet))
                 .forEach(packet ->
-                        candidates.add(new Assertion.NotInNetwork(PacketPattern.of(packet))));
-        return candidates;
+                        candidateAssertions.add(
+                                new Assertion.NoPacketInFlight(
+                                        PacketPattern.exactPatternOf(packet))));
+        return candidateAssertions;
     }
 
-    private static List<Assertion.OfState> fieldAssertions(String path, Object value) {
+    private static List<Assertion.StateAssertion> fieldAssertions(String path, Object value) {
         return value instanceof Record record
                 ? Records.components(record.getClass()).stream()
-                        .map(c ->
-                                equalityAssertion(path + "." + c.getName(), Records.get(c, record)))
+                        .map(component ->
+                                equalityAssertion(
+                                        path + "." + component.getName(),
+                                        Records.get(component, record)))
                         .toList()
                 : List.of(equalityAssertion(path, value));
     }
 
-    private static Assertion.OfState equalityAssertion(String path, Object value) {
-        return new Assertion.That(
-                new Condition(path, Condition.Comparison.IS, ValuePattern.of(value)));
+    private static Assertion.StateAssertion equalityAssertion(String path, Object value) {
+        return new Assertion.FieldComparison(
+                new FieldCondition(
+                        path,
+                        FieldCondition.ComparisonOperator.IS,
+                        ValuePattern.exactPatternOf(value)));
     }
 
     /// Returns the bounds that differ from the defaults, or all bounds for a variant, which
     /// has its own defaults.
-    static Map<String, String> settings(String model, Instance instance) {
-        var settings = new LinkedHashMap<String, String>();
-        var values = instance.model().bounds().values(instance.bounds());
-        for (var bound : instance.model().bounds().bounds()) {
-            var value = values.get(bound.name());
+    static Map<String, String> nonDefaultSettings(String modelName, Instance modelInstance) {
+        var boundSettings = new LinkedHashMap<String, String>();
+        var boundValues = modelInstance.model().bounds().values(modelInstance.bounds());
+        for (var bound : modelInstance.model().bounds().bounds()) {
+            var value = boundValues.get(bound.name());
             if (value != null
-                    && (model.contains(":") || !value.equals(bound.parse(bound.initial())))) {
-                settings.put(bound.name(), BoundsType.setting(value));
+                    && (modelName.contains(":") || !value.equals(bound.parse(bound.initial())))) {
+                boundSettings.put(bound.name(), BoundsType.setting(value));
             }
         }
-        return settings;
+        return boundSettings;
     }
 
     /// Returns the instance's network if it differs from the protocol's default.
-    static Optional<Network> network(Instance instance) {
-        var network = instance.setup().network();
+    static Optional<Network> nonDefaultNetwork(Instance modelInstance) {
+        var network = modelInstance.setup().network();
         try {
             var defaultNetwork =
-                    instance.model()
-                            .within(allSettings(instance), Optional.empty())
+                    modelInstance
+                            .model()
+                            .within(allSettings(modelInstance), Optional.empty())
                             .setup()
                             .network();
             return network == defaultNetwork ? Optional.empty() : Optional.of(network);
@@ -139,12 +155,14 @@ final class ScenarioWriter {
         }
     }
 
-    private static Map<String, String> allSettings(Instance instance) {
-        var settings = new LinkedHashMap<String, String>();
-        instance.model()
+    private static Map<String, String> allSettings(Instance modelInstance) {
+        var boundSettings = new LinkedHashMap<String, String>();
+        modelInstance
+                .model()
                 .bounds()
-                .values(instance.bounds())
-                .forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
-        return settings;
+                .values(modelInstance.bounds())
+                .forEach((boundName, value) ->
+                        boundSettings.put(boundName, BoundsType.setting(value)));
+        return boundSettings;
     }
 }

@@ -17,118 +17,135 @@ public sealed interface StepPattern {
     /// A scenario step that runs an action: `acceptor0: GivePromise <- proposer0
     /// Prepare[ballot=1]`.
     ///
-    /// @param host the acting host; empty (written `shared`) for an action without a host
+    /// @param hostName the acting host; empty (written `shared`) for an action without a host
     /// @param parameters the action parameters to match
-    /// @param received the packet that the host receives
-    /// @param effects selects one outcome of a nondeterministic action
-    record Act(
-            Optional<String> host,
-            String action,
-            List<ValuePattern.Field> parameters,
-            Optional<PacketPattern> received,
-            List<Effect> effects)
+    /// @param receivedPacket the packet that the host receives
+    /// @param postconditions selects one outcome of a nondeterministic action
+    record ActionStep(
+            Optional<String> hostName,
+            String actionName,
+            List<ValuePattern.FieldPattern> parameters,
+            Optional<PacketPattern> receivedPacket,
+            List<Postcondition> postconditions)
             implements StepPattern {
 
         /// The host name that is written for an action without a host.
-        public static final String SHARED = "shared";
+        public static final String SHARED_HOST_NAME = "shared";
 
-        public Act {
+        public ActionStep {
             parameters = List.copyOf(parameters);
-            effects = List.copyOf(effects);
+            postconditions = List.copyOf(postconditions);
         }
 
         @Override
         public String toString() {
-            var arguments =
+            var argumentsText =
                     parameters.isEmpty()
                             ? ""
                             : parameters.stream()
-                                    .map(ValuePattern.Field::toString)
+                                    .map(ValuePattern.FieldPattern::toString)
                                     .collect(joining(", ", "(", ")"));
-            return host.orElse(SHARED)
+            return hostName.orElse(SHARED_HOST_NAME)
                     + ": "
-                    + action
-                    + arguments
-                    + received.map(pattern -> " <- " + pattern).orElse("")
-                    + StepPattern.text(effects);
+                    + actionName
+                    + argumentsText
+                    + receivedPacket.map(pattern -> " <- " + pattern).orElse("")
+                    + StepPattern.formatPostconditions(postconditions);
         }
     }
 
     /// A scenario step that drops a packet: `lose: proposer0 -> acceptor0 Prepare[ballot=1]`.
     ///
-    /// @param place the packet's zero-based position in its channel
-    record Lose(PacketPattern packet, Optional<Integer> place) implements StepPattern {
+    /// @param queuePosition the packet's zero-based position in its channel
+    record PacketLoss(PacketPattern packetPattern, Optional<Integer> queuePosition)
+            implements StepPattern {
 
         @Override
         public String toString() {
-            return "lose: " + packet + place.map(at -> " at " + at).orElse("");
+            return "lose: "
+                    + packetPattern
+                    + queuePosition.map(position -> " at " + position).orElse("");
         }
     }
 
     /// A scenario step that duplicates a packet: `double: proposer0 -> acceptor0
     /// Prepare[ballot=1]`.
     ///
-    /// @param place the packet's zero-based position in its channel
-    record Doubled(PacketPattern packet, Optional<Integer> place) implements StepPattern {
+    /// @param queuePosition the packet's zero-based position in its channel
+    record PacketDuplication(PacketPattern packetPattern, Optional<Integer> queuePosition)
+            implements StepPattern {
 
         @Override
         public String toString() {
-            return "double: " + packet + place.map(at -> " at " + at).orElse("");
+            return "double: "
+                    + packetPattern
+                    + queuePosition.map(position -> " at " + position).orElse("");
         }
     }
 
     /// A scenario step for a crash, restart, clock tick, partition or heal, such as `crash:
     /// host1`.
     ///
-    /// @param kind one of [#KINDS]
-    /// @param about a host, or both sides of a partition: `host0 host1 | host2`
-    /// @param effects selects one of several outcomes of a crash
-    record Happens(String kind, String about, List<Effect> effects) implements StepPattern {
+    /// @param keyword one of [#EVENT_KEYWORDS]
+    /// @param affectedHosts a host, or both sides of a partition: `host0 host1 | host2`
+    /// @param postconditions selects one of several outcomes of a crash
+    record EnvironmentEvent(
+            String keyword, String affectedHosts, List<Postcondition> postconditions)
+            implements StepPattern {
 
-        public Happens {
-            effects = List.copyOf(effects);
+        public EnvironmentEvent {
+            postconditions = List.copyOf(postconditions);
         }
 
-        public Happens(String kind, String about) {
-            this(kind, about, List.of());
+        public EnvironmentEvent(String keyword, String affectedHosts) {
+            this(keyword, affectedHosts, List.of());
         }
 
         /// The keywords that begin such lines.
-        public static final List<String> KINDS =
+        public static final List<String> EVENT_KEYWORDS =
                 List.of("crash", "restart", "tick", "partition", "heal");
 
         /// Returns the pattern for an environment step, or empty if it drops or duplicates a
         /// packet.
-        static Optional<Happens> of(Step.Environmental step) {
+        static Optional<EnvironmentEvent> of(Step.Environmental step) {
             return switch (step) {
-                case Step.Crash(var host) -> Optional.of(new Happens("crash", host.toString()));
-                case Step.Restart(var host) -> Optional.of(new Happens("restart", host.toString()));
-                case Step.Tick(var host) -> Optional.of(new Happens("tick", host.toString()));
-                case Step.Partition(var groups) ->
-                        Optional.of(new Happens("partition", describePartition(groups)));
-                case Step.Heal() -> Optional.of(new Happens("heal", ""));
+                case Step.Crash(var host) ->
+                        Optional.of(new EnvironmentEvent("crash", host.toString()));
+                case Step.Restart(var host) ->
+                        Optional.of(new EnvironmentEvent("restart", host.toString()));
+                case Step.Tick(var host) ->
+                        Optional.of(new EnvironmentEvent("tick", host.toString()));
+                case Step.Partition(var hostGroups) ->
+                        Optional.of(
+                                new EnvironmentEvent("partition", describePartition(hostGroups)));
+                case Step.Heal() -> Optional.of(new EnvironmentEvent("heal", ""));
                 case Step.Drop _, Step.Duplicate _ -> Optional.empty();
             };
         }
 
-        private static String describePartition(Set<Set<HostId>> groups) {
-            return groups.stream()
+        private static String describePartition(Set<Set<HostId>> hostGroups) {
+            return hostGroups.stream()
                     .map(group -> group.stream().map(HostId::toString).collect(joining(" ")))
                     .collect(joining(" | "));
         }
 
         @Override
         public String toString() {
-            return about.isEmpty() ? kind + ":" : kind + ": " + about + StepPattern.text(effects);
+            return affectedHosts.isEmpty()
+                    ? keyword + ":"
+                    : keyword
+                            + ": "
+                            + affectedHosts
+                            + StepPattern.formatPostconditions(postconditions);
         }
     }
 
     /// A postcondition, written after `=>`, that selects one outcome of a nondeterministic
     /// step.
-    sealed interface Effect {
+    sealed interface Postcondition {
 
         /// Requires a condition to hold after the step.
-        record Then(Condition condition) implements Effect {
+        record StateCondition(FieldCondition condition) implements Postcondition {
 
             @Override
             public String toString() {
@@ -137,11 +154,12 @@ public sealed interface StepPattern {
         }
 
         /// Requires the step to send a matching packet: `sends client0 Reply[seq=1]`.
-        record Sends(Optional<String> to, Optional<ValuePattern> message) implements Effect {
+        record SendsPacket(Optional<String> destination, Optional<ValuePattern> message)
+                implements Postcondition {
 
             @Override
             public String toString() {
-                return Stream.of(to, message.map(ValuePattern::toString))
+                return Stream.of(destination, message.map(ValuePattern::toString))
                         .flatMap(Optional::stream)
                         .collect(joining(" ", "sends ", ""));
             }
@@ -149,18 +167,20 @@ public sealed interface StepPattern {
 
         /// Requires the step to send an exact number of packets: `sends 2 in all` or `sends
         /// nothing`.
-        record SendsInAll(int packets) implements Effect {
+        record SendsPacketCount(int packetCount) implements Postcondition {
 
             @Override
             public String toString() {
-                return packets == 0 ? "sends nothing" : "sends " + packets + " in all";
+                return packetCount == 0 ? "sends nothing" : "sends " + packetCount + " in all";
             }
         }
     }
 
-    private static String text(List<Effect> effects) {
-        return effects.isEmpty()
+    private static String formatPostconditions(List<Postcondition> postconditions) {
+        return postconditions.isEmpty()
                 ? ""
-                : effects.stream().map(Effect::toString).collect(joining(" and ", " => ", ""));
+                : postconditions.stream()
+                        .map(Postcondition::toString)
+                        .collect(joining(" and ", " => ", ""));
     }
 }

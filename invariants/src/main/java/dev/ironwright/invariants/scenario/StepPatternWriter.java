@@ -3,7 +3,7 @@ package dev.ironwright.invariants.scenario;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.scenario.ValuePattern.Field;
+import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
@@ -25,125 +25,134 @@ import java.util.function.Function;
 /// transitions.
 public final class StepPatternWriter {
 
-    private final Class<? extends Record> bounds;
+    private final Class<? extends Record> boundsClass;
 
-    public StepPatternWriter(Instance instance) {
-        bounds = instance.bounds().getClass();
+    public StepPatternWriter(Instance modelInstance) {
+        boundsClass = modelInstance.bounds().getClass();
     }
 
     /// Returns the pattern that identifies a transition.
     ///
     /// @param enabledTransitions all transitions that are enabled in the preceding state
-    public StepPattern write(
+    public StepPattern patternFor(
             Trace.Transition transition, List<Trace.Transition> enabledTransitions) {
         return switch (transition.step()) {
-            case Step.Drop(var packet, var position) ->
-                    packetFault(
+            case Step.Drop(var packet, var queuePosition) ->
+                    packetFaultPattern(
                             packet,
-                            position,
+                            queuePosition,
                             transition,
                             enabledTransitions,
-                            StepPattern.Lose::new);
-            case Step.Duplicate(var packet, var position) ->
-                    packetFault(
+                            StepPattern.PacketLoss::new);
+            case Step.Duplicate(var packet, var queuePosition) ->
+                    packetFaultPattern(
                             packet,
-                            position,
+                            queuePosition,
                             transition,
                             enabledTransitions,
-                            StepPattern.Doubled::new);
+                            StepPattern.PacketDuplication::new);
             case Step.Crash(var host) ->
-                    withDistinguishingEffects(
-                            effects -> new StepPattern.Happens("crash", host.toString(), effects),
+                    withDistinguishingConditions(
+                            postconditions ->
+                                    new StepPattern.EnvironmentEvent(
+                                            "crash", host.toString(), postconditions),
                             transition,
                             enabledTransitions);
-            case Step.Environmental step -> StepPattern.Happens.of(step).orElseThrow();
+            case Step.Environmental step -> StepPattern.EnvironmentEvent.of(step).orElseThrow();
             case Step.Shared(var action) ->
-                    actionStep(
+                    actionStepPattern(
                             Optional.empty(),
                             action,
                             Optional.empty(),
                             transition,
                             enabledTransitions);
-            case Step.Taken(var host, var action, var received, var _) ->
-                    actionStep(
+            case Step.Taken(var host, var action, var receivedPacket, var _) ->
+                    actionStepPattern(
                             Optional.of(host.toString()),
                             action,
-                            received,
+                            receivedPacket,
                             transition,
                             enabledTransitions);
         };
     }
 
-    private static StepPattern packetFault(
+    private static StepPattern packetFaultPattern(
             Packet<?> packet,
-            int position,
+            int queuePosition,
             Trace.Transition transition,
             List<Trace.Transition> enabledTransitions,
             BiFunction<PacketPattern, Optional<Integer>, StepPattern> patternFactory) {
-        var pattern = PacketPattern.of(packet);
-        var withoutPosition = patternFactory.apply(pattern, Optional.empty());
-        return isUnique(withoutPosition, transition, enabledTransitions)
-                ? withoutPosition
-                : patternFactory.apply(pattern, Optional.of(position));
+        var pattern = PacketPattern.exactPatternOf(packet);
+        var patternWithoutPosition = patternFactory.apply(pattern, Optional.empty());
+        return matchesOnlyTransition(patternWithoutPosition, transition, enabledTransitions)
+                ? patternWithoutPosition
+                : patternFactory.apply(pattern, Optional.of(queuePosition));
     }
 
-    private StepPattern actionStep(
+    private StepPattern actionStepPattern(
             Optional<String> host,
             Action<?> action,
-            Optional<Packet<?>> received,
+            Optional<Packet<?>> receivedPacket,
             Trace.Transition transition,
             List<Trace.Transition> enabledTransitions) {
-        var name = action.getClass().getSimpleName();
-        var parameters = parameters(action);
+        var actionName = action.getClass().getSimpleName();
+        var parameters = parameterPatterns(action);
         var candidatePatterns =
-                packetPatterns(received).stream()
+                candidatePacketPatterns(receivedPacket).stream()
                         .map(packetPattern ->
-                                new StepPattern.Act(
-                                        host, name, parameters, packetPattern, List.of()))
+                                new StepPattern.ActionStep(
+                                        host, actionName, parameters, packetPattern, List.of()))
                         .toList();
-        var mostSpecific =
+        var mostSpecificPattern =
                 candidatePatterns.stream()
                         .min(
                                 Comparator.comparingLong(stepPattern ->
                                         countMatches(stepPattern, enabledTransitions)));
-        return withDistinguishingEffects(
-                effects -> replaceEffects(mostSpecific.orElseThrow(), effects),
+        return withDistinguishingConditions(
+                postconditions ->
+                        withPostconditions(mostSpecificPattern.orElseThrow(), postconditions),
                 transition,
                 enabledTransitions);
     }
 
     /// Returns the parameters of an action, omitting the model's bounds.
-    private List<Field> parameters(Action<?> action) {
+    private List<FieldPattern> parameterPatterns(Action<?> action) {
         return Records.components(action.getClass()).stream()
-                .filter(component -> !BoundsType.isPart(bounds, component.getType()))
-                .map(c -> new Field(c.getName(), ValuePattern.of(Records.get(c, action))))
+                .filter(component -> !BoundsType.isPart(boundsClass, component.getType()))
+                .map(component ->
+                        new FieldPattern(
+                                component.getName(),
+                                ValuePattern.exactPatternOf(Records.get(component, action))))
                 .toList();
     }
 
     /// Returns the patterns that could identify a received packet in a scenario file, from the
     /// shortest (sender and message type) to the longest (with all message fields).
-    private static List<Optional<PacketPattern>> packetPatterns(Optional<Packet<?>> received) {
-        if (received.isEmpty()) {
+    private static List<Optional<PacketPattern>> candidatePacketPatterns(
+            Optional<Packet<?>> receivedPacket) {
+        if (receivedPacket.isEmpty()) {
             return List.of(Optional.empty());
         }
-        var packet = received.get();
-        var name = packet.message().getClass().getSimpleName();
+        var packet = receivedPacket.get();
+        var messageTypeName = packet.message().getClass().getSimpleName();
         var fields =
                 packet.message() instanceof Record record
-                        ? ValueWriter.fields(record)
-                        : List.<Field>of();
+                        ? ValuePatternBuilder.fieldPatterns(record)
+                        : List.<FieldPattern>of();
         var patterns = new ArrayList<Optional<PacketPattern>>();
-        patterns.add(packetPattern(packet, new ValuePattern.Word(name)));
+        patterns.add(packetPattern(packet, new ValuePattern.WordPattern(messageTypeName)));
         fields.forEach(field ->
                 patterns.add(
                         packetPattern(
                                 packet,
-                                new ValuePattern.Fields(Optional.of(name), List.of(field)))));
-        for (int count = 2; count <= fields.size(); count++) {
+                                new ValuePattern.RecordPattern(
+                                        Optional.of(messageTypeName), List.of(field)))));
+        for (int fieldCount = 2; fieldCount <= fields.size(); fieldCount++) {
             patterns.add(
                     packetPattern(
                             packet,
-                            new ValuePattern.Fields(Optional.of(name), fields.subList(0, count))));
+                            new ValuePattern.RecordPattern(
+                                    Optional.of(messageTypeName), fields.subList(0, fieldCount))));
         }
         return patterns;
     }
@@ -156,95 +165,110 @@ public final class StepPatternWriter {
                         Optional.of(message)));
     }
 
-    private static StepPattern withDistinguishingEffects(
-            Function<List<StepPattern.Effect>, StepPattern> patternFactory,
+    private static StepPattern withDistinguishingConditions(
+            Function<List<StepPattern.Postcondition>, StepPattern> patternFactory,
             Trace.Transition transition,
             List<Trace.Transition> enabledTransitions) {
-        if (isUnique(patternFactory.apply(List.of()), transition, enabledTransitions)) {
+        if (matchesOnlyTransition(
+                patternFactory.apply(List.of()), transition, enabledTransitions)) {
             return patternFactory.apply(List.of());
         }
-        var effects = new ArrayList<StepPattern.Effect>();
-        for (var effect : effects(transition)) {
-            long matchesBefore = countMatches(patternFactory.apply(effects), enabledTransitions);
-            effects.add(effect);
-            long matchesAfter = countMatches(patternFactory.apply(effects), enabledTransitions);
-            if (matchesAfter == matchesBefore) {
-                effects.removeLast();
-            } else if (matchesAfter == 1) {
+        var postconditions = new ArrayList<StepPattern.Postcondition>();
+        for (var postcondition : candidatePostconditions(transition)) {
+            long matchCountBefore =
+                    countMatches(patternFactory.apply(postconditions), enabledTransitions);
+            postconditions.add(postcondition);
+            long matchCountAfter =
+                    countMatches(patternFactory.apply(postconditions), enabledTransitions);
+            if (matchCountAfter == matchCountBefore) {
+                postconditions.removeLast();
+            } else if (matchCountAfter == 1) {
                 break;
             }
         }
-        return patternFactory.apply(effects);
+        return patternFactory.apply(postconditions);
     }
 
-    private static StepPattern.Act replaceEffects(
-            StepPattern.Act stepPattern, List<StepPattern.Effect> effects) {
-        return new StepPattern.Act(
-                stepPattern.host(),
-                stepPattern.action(),
+    private static StepPattern.ActionStep withPostconditions(
+            StepPattern.ActionStep stepPattern, List<StepPattern.Postcondition> postconditions) {
+        return new StepPattern.ActionStep(
+                stepPattern.hostName(),
+                stepPattern.actionName(),
                 stepPattern.parameters(),
-                stepPattern.received(),
-                effects);
+                stepPattern.receivedPacket(),
+                postconditions);
     }
 
     /// Returns all postconditions that could distinguish a transition from other outcomes of
     /// the same action.
-    private static List<StepPattern.Effect> effects(Trace.Transition transition) {
-        var effects = new ArrayList<StepPattern.Effect>();
+    private static List<StepPattern.Postcondition> candidatePostconditions(
+            Trace.Transition transition) {
+        var postconditions = new ArrayList<StepPattern.Postcondition>();
         var nextState = transition.after();
         if (transition.step() instanceof Step.Crash(var host)) {
-            effects.addAll(hostFieldEffects(host, nextState));
+            postconditions.addAll(hostFieldPostconditions(host, nextState));
         }
-        if (transition.step() instanceof Step.Taken taken) {
-            effects.addAll(hostFieldEffects(taken.host(), nextState));
-            taken.sent().forEach(packet -> effects.add(sendEffect(packet)));
-            effects.add(new StepPattern.Effect.SendsInAll(taken.sent().size()));
+        if (transition.step() instanceof Step.Taken takenStep) {
+            postconditions.addAll(hostFieldPostconditions(takenStep.host(), nextState));
+            takenStep.sent().forEach(packet -> postconditions.add(sendPostcondition(packet)));
+            postconditions.add(
+                    new StepPattern.Postcondition.SendsPacketCount(takenStep.sent().size()));
         }
-        nextState.shared().ifPresent(shared -> effects.addAll(fields("shared", shared)));
-        return effects;
+        nextState
+                .shared()
+                .ifPresent(sharedState ->
+                        postconditions.addAll(fieldPostconditions("shared", sharedState)));
+        return postconditions;
     }
 
-    private static List<StepPattern.Effect> hostFieldEffects(HostId host, GlobalState state) {
+    private static List<StepPattern.Postcondition> hostFieldPostconditions(
+            HostId host, GlobalState state) {
         return state.hosts().stream()
-                .filter(at -> at.id().equals(host))
-                .flatMap(at -> fields(host.toString(), at.state()).stream())
+                .filter(hostState -> hostState.id().equals(host))
+                .flatMap(hostState ->
+                        fieldPostconditions(host.toString(), hostState.state()).stream())
                 .toList();
     }
 
-    private static StepPattern.Effect sendEffect(Packet<?> packet) {
-        return new StepPattern.Effect.Sends(
+    private static StepPattern.Postcondition sendPostcondition(Packet<?> packet) {
+        return new StepPattern.Postcondition.SendsPacket(
                 Optional.of(packet.destination().toString()),
-                Optional.of(ValuePattern.of(packet.message())));
+                Optional.of(ValuePattern.exactPatternOf(packet.message())));
     }
 
-    private static List<StepPattern.Effect> fields(String path, Object state) {
+    private static List<StepPattern.Postcondition> fieldPostconditions(String path, Object state) {
         if (!(state instanceof Record record)) {
-            return List.of(equalityEffect(path, ValuePattern.of(state)));
+            return List.of(equalityPostcondition(path, ValuePattern.exactPatternOf(state)));
         }
         return Records.components(record.getClass()).stream()
-                .map(c ->
-                        equalityEffect(
-                                path + "." + c.getName(), ValuePattern.of(Records.get(c, record))))
+                .map(component ->
+                        equalityPostcondition(
+                                path + "." + component.getName(),
+                                ValuePattern.exactPatternOf(Records.get(component, record))))
                 .toList();
     }
 
-    private static StepPattern.Effect equalityEffect(String path, ValuePattern pattern) {
-        return new StepPattern.Effect.Then(new Condition(path, Condition.Comparison.IS, pattern));
+    private static StepPattern.Postcondition equalityPostcondition(
+            String path, ValuePattern pattern) {
+        return new StepPattern.Postcondition.StateCondition(
+                new FieldCondition(path, FieldCondition.ComparisonOperator.IS, pattern));
     }
 
-    private static boolean isUnique(
+    private static boolean matchesOnlyTransition(
             StepPattern stepPattern,
             Trace.Transition transition,
             List<Trace.Transition> enabledTransitions) {
         return enabledTransitions.stream()
-                .filter(each -> StepResolver.matches(stepPattern, each))
+                .filter(enabledTransition ->
+                        StepPatternResolver.matches(stepPattern, enabledTransition))
                 .allMatch(transition::equals);
     }
 
     private static long countMatches(
             StepPattern stepPattern, List<Trace.Transition> enabledTransitions) {
         return enabledTransitions.stream()
-                .filter(each -> StepResolver.matches(stepPattern, each))
+                .filter(enabledTransition ->
+                        StepPatternResolver.matches(stepPattern, enabledTransition))
                 .distinct()
                 .count();
     }

@@ -16,73 +16,73 @@ import java.util.function.Predicate;
 /// A search monitor that stops the search at the first state that satisfies a predicate. The
 /// search may start in any state.
 ///
-/// @param claims the monitor for the claims that are also checked
-/// @param types the claims, by index
-/// @param wanted the name of the target
-/// @param reached the predicate
-/// @param found called when the target is reached
+/// @param claimMonitor the monitor for the claims that are also checked
+/// @param claimTypes the claims, by index
+/// @param targetName the name of the target
+/// @param isTarget the predicate
+/// @param onTargetReached called when the target is reached
 record TargetMonitor(
-        Monitor claims,
-        List<ClaimType> types,
-        String wanted,
-        Predicate<Arrival> reached,
-        Runnable found)
+        Monitor claimMonitor,
+        List<ClaimType> claimTypes,
+        String targetName,
+        Predicate<Arrival> isTarget,
+        Runnable onTargetReached)
         implements Monitor {
 
     @Override
     public boolean admits(Arrival state) {
-        return claims.admits(state);
+        return claimMonitor.admits(state);
     }
 
     @Override
     public boolean constrains() {
-        return claims.constrains();
+        return claimMonitor.constrains();
     }
 
     @Override
     public List<Integer> constraints() {
-        return claims.constraints();
+        return claimMonitor.constraints();
     }
 
     /// Ignores a refinement's initial condition, because the search may start in any state.
     @Override
     public int violation(Arrival state) {
-        int claim = claims.violation(state);
-        return claim != NONE && isRefinementAtStart(claim, state) ? NONE : claim;
+        int claimIndex = claimMonitor.violation(state);
+        return claimIndex != NONE && isRefinementAtStart(claimIndex, state) ? NONE : claimIndex;
     }
 
     @Override
-    public boolean breaks(int claim, Arrival state) {
-        return !isRefinementAtStart(claim, state) && claims.breaks(claim, state);
+    public boolean breaks(int claimIndex, Arrival state) {
+        return !isRefinementAtStart(claimIndex, state) && claimMonitor.breaks(claimIndex, state);
     }
 
-    private boolean isRefinementAtStart(int claim, Arrival state) {
+    private boolean isRefinementAtStart(int claimIndex, Arrival state) {
         return state.before() == null
-                && Refinement.class.isAssignableFrom(types.get(claim).record());
+                && Refinement.class.isAssignableFrom(claimTypes.get(claimIndex).record());
     }
 
     @Override
     public boolean watchesSteps() {
-        return claims.watchesSteps();
+        return claimMonitor.watchesSteps();
     }
 
     @Override
     public int stepViolation(Arrival step) {
-        return claims.stepViolation(step);
+        return claimMonitor.stepViolation(step);
     }
 
     @Override
     public long goals(Arrival state) {
-        if (!reached.test(state)) {
+        if (!isTarget.test(state)) {
             return 0;
         }
-        found.run();
+        onTargetReached.run();
         return 1;
     }
 
     @Override
-    public boolean meets(int goal, Arrival state) {
-        return reached.test(state);
+    public boolean meets(int goalIndex, Arrival state) {
+        return isTarget.test(state);
     }
 
     @Override
@@ -92,27 +92,27 @@ record TargetMonitor(
 
     @Override
     public List<String> goalNames() {
-        return List.of(wanted);
+        return List.of(targetName);
     }
 
     @Override
     public boolean isFinal(int[] state) {
-        return claims.isFinal(state);
+        return claimMonitor.isFinal(state);
     }
 
     @Override
-    public Claim failure(int claim, int @Nullable [] before, int[] after) {
-        return claims.failure(claim, before, after);
+    public Claim failure(int claimIndex, int @Nullable [] stateBefore, int[] stateAfter) {
+        return claimMonitor.failure(claimIndex, stateBefore, stateAfter);
     }
 
     @Override
     @Deprecated
-    public Optional<AbstractRun> beside(int claim, List<int[]> states) {
-        return claims.specificationRun(claim, states);
+    public Optional<AbstractRun> beside(int claimIndex, List<int[]> states) {
+        return claimMonitor.specificationTrace(claimIndex, states);
     }
 
     @Override
     public long[] tuples() {
-        return claims.tuples();
+        return claimMonitor.tuples();
     }
 }

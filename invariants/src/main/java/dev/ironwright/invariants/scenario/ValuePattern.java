@@ -12,18 +12,19 @@ public sealed interface ValuePattern {
 
     /// A single-token pattern: a number, enum constant, string, host, `none`, or a record name,
     /// which matches any record of that type.
-    record Word(String text) implements ValuePattern {
+    record WordPattern(String text) implements ValuePattern {
 
-        private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.+#-]*[\\p{L}\\p{N}_]");
+        private static final Pattern UNQUOTED_WORD_PATTERN =
+                Pattern.compile("[\\p{L}\\p{N}_.+#-]*[\\p{L}\\p{N}_]");
 
         @Override
         public String toString() {
-            return PLAIN.matcher(text).matches() ? text : QuotedText.quote(text);
+            return UNQUOTED_WORD_PATTERN.matcher(text).matches() ? text : QuotedText.quote(text);
         }
     }
 
     /// A quoted string pattern. Unlike a bare `none`, it never matches an empty `Optional`.
-    record Text(String text) implements ValuePattern {
+    record QuotedStringPattern(String text) implements ValuePattern {
 
         @Override
         public String toString() {
@@ -33,23 +34,24 @@ public sealed interface ValuePattern {
 
     /// Matches a record by some of its fields: `Vote[ballot=1]`, or `(ballot=1)` for any record
     /// type.
-    record Fields(Optional<String> name, List<Field> fields) implements ValuePattern {
+    record RecordPattern(Optional<String> typeName, List<FieldPattern> fields)
+            implements ValuePattern {
 
-        public Fields {
+        public RecordPattern {
             fields = List.copyOf(fields);
         }
 
         @Override
         public String toString() {
-            var fieldsText = fields.stream().map(Field::toString).collect(joining(", "));
-            return name.map(it -> it + "[" + fieldsText + "]").orElse("(" + fieldsText + ")");
+            var fieldsText = fields.stream().map(FieldPattern::toString).collect(joining(", "));
+            return typeName.map(it -> it + "[" + fieldsText + "]").orElse("(" + fieldsText + ")");
         }
     }
 
     /// Matches a list with exactly these elements: `[1, 2]`.
-    record Sequence(List<ValuePattern> elements) implements ValuePattern {
+    record ListPattern(List<ValuePattern> elements) implements ValuePattern {
 
-        public Sequence {
+        public ListPattern {
             elements = List.copyOf(elements);
         }
 
@@ -60,9 +62,9 @@ public sealed interface ValuePattern {
     }
 
     /// Matches a set with exactly these elements: `{a, b}`. `{}` also matches an empty map.
-    record Group(List<ValuePattern> elements) implements ValuePattern {
+    record SetPattern(List<ValuePattern> elements) implements ValuePattern {
 
-        public Group {
+        public SetPattern {
             elements = List.copyOf(elements);
         }
 
@@ -73,20 +75,20 @@ public sealed interface ValuePattern {
     }
 
     /// Matches a map with exactly these entries: `{a: 1, b: 2}`.
-    record Table(List<Entry> entries) implements ValuePattern {
+    record MapPattern(List<EntryPattern> entries) implements ValuePattern {
 
-        public Table {
+        public MapPattern {
             entries = List.copyOf(entries);
         }
 
         @Override
         public String toString() {
-            return entries.stream().map(Entry::toString).collect(joining(", ", "{", "}"));
+            return entries.stream().map(EntryPattern::toString).collect(joining(", ", "{", "}"));
         }
     }
 
     /// A pattern for a named record field or action parameter.
-    record Field(String name, ValuePattern value) {
+    record FieldPattern(String name, ValuePattern value) {
 
         @Override
         public String toString() {
@@ -95,7 +97,7 @@ public sealed interface ValuePattern {
     }
 
     /// A pattern for the key and value of a map entry.
-    record Entry(ValuePattern key, ValuePattern value) {
+    record EntryPattern(ValuePattern key, ValuePattern value) {
 
         @Override
         public String toString() {
@@ -105,17 +107,17 @@ public sealed interface ValuePattern {
 
     /// Returns whether a value matches this pattern.
     default boolean matches(Object value) {
-        return Matching.LOOSE.matches(this, value);
+        return ValuePatternMatcher.PARTIAL_MATCHER.matches(this, value);
     }
 
     /// Returns whether a value matches, and this pattern specifies every field of each
     /// record.
-    default boolean matchesWhole(Object value) {
-        return Matching.WHOLE.matches(this, value);
+    default boolean matchesCompletely(Object value) {
+        return ValuePatternMatcher.COMPLETE_MATCHER.matches(this, value);
     }
 
     /// Returns a readable pattern that specifies a value completely.
-    static ValuePattern of(Object value) {
-        return ValueWriter.of(value);
+    static ValuePattern exactPatternOf(Object value) {
+        return ValuePatternBuilder.toPattern(value);
     }
 }

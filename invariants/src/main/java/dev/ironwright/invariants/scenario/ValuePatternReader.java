@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.scenario;
 
 import dev.ironwright.invariants.internal.input.InputText;
-import dev.ironwright.invariants.scenario.ValuePattern.Entry;
-import dev.ironwright.invariants.scenario.ValuePattern.Field;
+import dev.ironwright.invariants.scenario.ValuePattern.EntryPattern;
+import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,97 +11,103 @@ import java.util.Optional;
 /// Parses a [ValuePattern] from a line of a scenario file.
 final class ValuePatternReader {
 
-    private final Cursor cursor;
+    private final LineTokenizer tokenizer;
 
     /// The number of values that enclose the next one.
-    private int depth;
+    private int nestingDepth;
 
-    ValuePatternReader(Cursor cursor) {
-        this.cursor = cursor;
+    ValuePatternReader(LineTokenizer tokenizer) {
+        this.tokenizer = tokenizer;
     }
 
     /// Parses the next pattern.
-    ValuePattern read() {
-        if (depth > InputText.MAX_DEPTH) {
-            throw cursor.syntaxError(
-                    InputText.TOO_DEEP + "; check the brackets, or omit inner fields");
+    ValuePattern readPattern() {
+        if (nestingDepth > InputText.MAX_NESTING_DEPTH) {
+            throw tokenizer.syntaxError(
+                    InputText.TOO_DEEP_MESSAGE + "; check the brackets, or omit inner fields");
         }
-        depth++;
-        var pattern = pattern();
-        depth--;
+        nestingDepth++;
+        var pattern = parsePattern();
+        nestingDepth--;
         return pattern;
     }
 
-    private ValuePattern pattern() {
-        if (cursor.take("[")) {
-            return new ValuePattern.Sequence(elements("]"));
+    private ValuePattern parsePattern() {
+        if (tokenizer.tryConsume("[")) {
+            return new ValuePattern.ListPattern(parseElements("]"));
         }
-        if (cursor.take("{")) {
-            return setOrMap();
+        if (tokenizer.tryConsume("{")) {
+            return parseSetOrMap();
         }
-        if (cursor.take("(")) {
-            return new ValuePattern.Fields(Optional.empty(), fields(")"));
+        if (tokenizer.tryConsume("(")) {
+            return new ValuePattern.RecordPattern(Optional.empty(), parseFields(")"));
         }
-        if (cursor.nextIs("\"")) {
-            return new ValuePattern.Text(cursor.word("a string"));
+        if (tokenizer.nextIsSymbol("\"")) {
+            return new ValuePattern.QuotedStringPattern(tokenizer.readWord("a string"));
         }
-        var path = cursor.nextIsUpperCase() ? cursor.word("a value") : cursor.path("a value");
-        if (!cursor.nextIs("[") && !cursor.nextIs("(")) {
-            return new ValuePattern.Word(path);
+        var wordOrPath =
+                tokenizer.nextIsUpperCase()
+                        ? tokenizer.readWord("a value")
+                        : tokenizer.readPath("a value");
+        if (!tokenizer.nextIsSymbol("[") && !tokenizer.nextIsSymbol("(")) {
+            return new ValuePattern.WordPattern(wordOrPath);
         }
-        var fields = cursor.take("[") ? fields("]") : cursor.take("(") ? fields(")") : null;
+        var fields =
+                tokenizer.tryConsume("[")
+                        ? parseFields("]")
+                        : tokenizer.tryConsume("(") ? parseFields(")") : null;
         return fields == null || fields.isEmpty()
-                ? new ValuePattern.Word(path)
-                : new ValuePattern.Fields(Optional.of(path), fields);
+                ? new ValuePattern.WordPattern(wordOrPath)
+                : new ValuePattern.RecordPattern(Optional.of(wordOrPath), fields);
     }
 
     /// Parses `name=value` pairs up to and including the closing bracket.
-    List<Field> fields(String closingBracket) {
-        var fields = new ArrayList<Field>();
-        while (!cursor.take(closingBracket)) {
-            var name = cursor.word("a name, as in field=value");
-            cursor.expect("=");
-            fields.add(new Field(name, read()));
+    List<FieldPattern> parseFields(String closingBracket) {
+        var fields = new ArrayList<FieldPattern>();
+        while (!tokenizer.tryConsume(closingBracket)) {
+            var fieldName = tokenizer.readWord("a name, as in field=value");
+            tokenizer.expectSymbol("=");
+            fields.add(new FieldPattern(fieldName, readPattern()));
             expectSeparator(closingBracket);
         }
         return fields;
     }
 
     private void expectSeparator(String closingBracket) {
-        if (!cursor.nextIs(closingBracket) && !cursor.take(",")) {
-            throw cursor.unexpected(
+        if (!tokenizer.nextIsSymbol(closingBracket) && !tokenizer.tryConsume(",")) {
+            throw tokenizer.unexpectedTextError(
                     "a comma or " + closingBracket + " (quote strings that contain punctuation)");
         }
     }
 
-    private List<ValuePattern> elements(String closingBracket) {
+    private List<ValuePattern> parseElements(String closingBracket) {
         var elements = new ArrayList<ValuePattern>();
-        while (!cursor.take(closingBracket)) {
-            elements.add(read());
+        while (!tokenizer.tryConsume(closingBracket)) {
+            elements.add(readPattern());
             expectSeparator(closingBracket);
         }
         return elements;
     }
 
-    private ValuePattern setOrMap() {
+    private ValuePattern parseSetOrMap() {
         var elements = new ArrayList<ValuePattern>();
-        var entries = new ArrayList<Entry>();
-        while (!cursor.take("}")) {
-            var element = read();
-            if (cursor.take(":")) {
-                entries.add(new Entry(element, read()));
+        var entries = new ArrayList<EntryPattern>();
+        while (!tokenizer.tryConsume("}")) {
+            var element = readPattern();
+            if (tokenizer.tryConsume(":")) {
+                entries.add(new EntryPattern(element, readPattern()));
             } else {
                 elements.add(element);
             }
             expectSeparator("}");
         }
         if (!entries.isEmpty() && !elements.isEmpty()) {
-            throw cursor.syntaxError(
+            throw tokenizer.syntaxError(
                     "set elements and map entries cannot be mixed; write a set {a, b} or a"
                             + " map {a: 1, b: 2}");
         }
         return entries.isEmpty()
-                ? new ValuePattern.Group(elements)
-                : new ValuePattern.Table(entries);
+                ? new ValuePattern.SetPattern(elements)
+                : new ValuePattern.MapPattern(entries);
     }
 }

@@ -67,7 +67,7 @@ class CommutingAgreementTest {
                 network,
                 (_, seed) -> {
                     var instance = instance(seed, network);
-                    assertTrue(new SleepSets(new Tables(instance)).possible());
+                    assertTrue(new SleepSets(new Tables(instance)).isApplicable());
                     assertTrue(instance.hosts().size() > 1);
                     assertTrue(
                             Agreement.inEveryMode(instance, plan(seed)).distinct()
@@ -87,7 +87,7 @@ class CommutingAgreementTest {
 
     private static void assertAgreement(Network network, long seed) {
         var instance = instance(seed, network);
-        assertTrue(new SleepSets(new Tables(instance)).possible());
+        assertTrue(new SleepSets(new Tables(instance)).isApplicable());
         Agreement.on(instance, plan(seed));
     }
 

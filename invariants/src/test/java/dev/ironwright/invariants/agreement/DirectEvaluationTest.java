@@ -10,11 +10,11 @@ import com.google.common.collect.ImmutableSet;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.analysis.ReachedCells;
+import dev.ironwright.explorer.analysis.ReachedActionResults;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Failures;
-import dev.ironwright.invariants.reduction.Totality;
+import dev.ironwright.invariants.reduction.TotalityReport;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
@@ -80,7 +80,8 @@ class DirectEvaluationTest {
     }
 
     private static boolean isDirect(Report report) {
-        return report.cells() instanceof ReachedCells cells && !cells.direct().isEmpty();
+        return report.cells() instanceof ReachedActionResults cells
+                && !cells.uncachedCounts().isEmpty();
     }
 
     @Test
@@ -105,8 +106,8 @@ class DirectEvaluationTest {
     void actionTotalityReportIsTheSameWithAndWithoutStepCache() {
         var instance = grid("", "");
         assertEquals(
-                Totality.of(Agreement.check(instance, PLAN.withAllCells())),
-                Totality.of(Agreement.check(instance, PLAN)));
+                TotalityReport.ofEachAction(Agreement.check(instance, PLAN.withAllCells())),
+                TotalityReport.ofEachAction(Agreement.check(instance, PLAN)));
     }
 
     @ParameterizedTest

@@ -9,12 +9,12 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.explorer.tables.TruncatedFingerprints;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.Sweeps;
@@ -57,8 +57,8 @@ class FingerprintCollisionTest {
             var instance = RandomProtocols.instance(Seeds.of(i), network);
             var tables = TruncatedFingerprints.of(instance, 2);
             var plan = new WalkPlan(Seeds.of(i), 10, 40, true, WalkPlan.Choice.UNIFORM);
-            var walks = new RandomWalks(tables, new Claims(tables), plan);
-            var stepper = new Stepper(instance);
+            var walks = new RandomWalkSimulator(tables, new ClaimMonitor(tables), plan);
+            var stepper = new SuccessorGenerator(instance);
             var verdict = walks.run(new Control(), _ -> {}).verdict();
 
             for (var trace : verdict.counterexample().stream().toList()) {
@@ -82,6 +82,10 @@ class FingerprintCollisionTest {
     private static Report search(SavedSearch search) {
         var tables = TruncatedFingerprints.of(search.instance(), FINGERPRINT_BITS);
         return Explorer.explore(
-                tables, new Claims(tables), search.plan(), new Control(), Progress.Listener.SILENT);
+                tables,
+                new ClaimMonitor(tables),
+                search.plan(),
+                new Control(),
+                Progress.Listener.SILENT);
     }
 }

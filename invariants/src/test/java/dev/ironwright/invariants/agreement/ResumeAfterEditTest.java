@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.loader.Loader;
@@ -150,7 +150,10 @@ class ResumeAfterEditTest {
                                 "record Seen(int n) {}",
                                 "record Seen(int n) {} static final int N ="
                                         + " Integer.getInteger(\"n\", 0);"));
-        assertTrue(Subject.needsRecheck(Subject.of(external, PLAN), Subject.of(external, PLAN)));
+        assertTrue(
+                SearchIdentity.codeMayHaveChanged(
+                        SearchIdentity.describeSearch(external, PLAN),
+                        SearchIdentity.describeSearch(external, PLAN)));
     }
 
     private Path save(boolean cluster) {
@@ -163,8 +166,9 @@ class ResumeAfterEditTest {
     }
 
     private static boolean needsRecheck(Instance instance, Path checkpointFolder) {
-        return Subject.needsRecheck(
-                CheckpointFolder.read(checkpointFolder).subject(), Subject.of(instance, PLAN));
+        return SearchIdentity.codeMayHaveChanged(
+                CheckpointFolder.readManifest(checkpointFolder).searchProperties(),
+                SearchIdentity.describeSearch(instance, PLAN));
     }
 
     private static Findings resume(Instance instance, Path checkpointFolder, boolean cluster) {

@@ -148,12 +148,16 @@ class ResumeAgreementTest {
     /// Removes the code digest from the checkpoint, so that resuming rechecks the saved
     /// states.
     private static void removeDigest(Path checkpointFolder) {
-        var saved = CheckpointFolder.read(checkpointFolder);
-        var subject = new HashMap<>(saved.subject());
+        var saved = CheckpointFolder.readManifest(checkpointFolder);
+        var subject = new HashMap<>(saved.searchProperties());
         subject.remove("code");
         try (var checkpoint = CheckpointFolder.reopen(checkpointFolder)) {
-            checkpoint.write(
-                    new Manifest(subject, saved.request(), saved.position(), saved.counts()));
+            checkpoint.writeManifest(
+                    new Manifest(
+                            subject,
+                            saved.commandArguments(),
+                            saved.searchPosition(),
+                            saved.counts()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

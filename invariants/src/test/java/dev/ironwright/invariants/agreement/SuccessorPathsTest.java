@@ -19,7 +19,7 @@ import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.RandomGossip;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.fixtures.TraceValidator;
@@ -68,7 +68,7 @@ class SuccessorPathsTest {
     private static Run run(Instance instance, Plan plan) {
         var tables = new Tables(instance, plan.optimizations());
         var paths = new ArrayList<Path>();
-        var monitor = recordingMonitor(new Claims(tables), tables, false, paths);
+        var monitor = recordingMonitor(new ClaimMonitor(tables), tables, false, paths);
         return new Run(
                 Explorer.explore(tables, monitor, plan, new Control(), Progress.Listener.SILENT),
                 paths);

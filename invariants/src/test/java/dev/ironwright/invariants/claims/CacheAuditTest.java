@@ -13,7 +13,7 @@ import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
@@ -51,12 +51,12 @@ class CacheAuditTest {
     private static final class CorruptingMonitor implements InvocationHandler {
         private static final int CALLS_BETWEEN_CORRUPTIONS = 100;
 
-        private final Claims claims;
+        private final ClaimMonitor claims;
         private final ClaimCache cache;
         private int calls;
         private volatile boolean auditFailed;
 
-        CorruptingMonitor(Claims claims, ClaimCache cache) {
+        CorruptingMonitor(ClaimMonitor claims, ClaimCache cache) {
             this.claims = claims;
             this.cache = cache;
         }
@@ -70,7 +70,7 @@ class CacheAuditTest {
                 return method.invoke(claims, arguments);
             } catch (InvocationTargetException e) {
                 if (!(e.getCause() instanceof AssertionError failure)
-                        || !CacheAudit.MISMATCH.equals(failure.getMessage())) {
+                        || !CacheAudit.MISMATCH_MESSAGE.equals(failure.getMessage())) {
                     throw e.getCause();
                 }
                 auditFailed = true;
@@ -98,12 +98,12 @@ class CacheAuditTest {
 
     private static boolean auditFails(ClaimCache cache, int seed, CacheSettings settings) {
         var tables = new Tables(RandomClaims.using(cache, seed), Optimizations.EAGER);
-        var handler = new CorruptingMonitor(new Claims(tables, settings), cache);
+        var handler = new CorruptingMonitor(new ClaimMonitor(tables, settings), cache);
         var monitor =
                 (Monitor)
                         Proxy.newProxyInstance(
                                 Monitor.class.getClassLoader(),
-                                Claims.class.getInterfaces(),
+                                ClaimMonitor.class.getInterfaces(),
                                 handler);
         var _ =
                 Explorer.explore(

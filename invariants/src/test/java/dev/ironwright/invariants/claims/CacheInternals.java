@@ -2,9 +2,9 @@ package dev.ironwright.invariants.claims;
 
 import com.google.common.collect.Sets;
 
-import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.PairMap;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -32,7 +32,7 @@ final class CacheInternals {
     private final List<Object> objects = new ArrayList<>();
 
     /// Collects the objects that the monitor can reach at this moment.
-    CacheInternals(Claims claims) {
+    CacheInternals(ClaimMonitor claims) {
         var visited = Sets.newIdentityHashSet();
         var pending = new ArrayDeque<Object>(List.of(claims));
         while (!pending.isEmpty()) {
@@ -49,7 +49,7 @@ final class CacheInternals {
             case Map<?, ?> map -> map.values().stream();
             case ClaimEvaluator _ -> Stream.empty();
             default ->
-                    object instanceof GrowingArray<?>
+                    object instanceof AppendOnlyArray<?>
                                     || object.getClass()
                                             .getName()
                                             .startsWith(ClaimCache.class.getPackageName())
@@ -91,24 +91,26 @@ final class CacheInternals {
 
     private Stream<BitMatrix> bitMatrices(ClaimCache cache) {
         return switch (cache) {
-            case PASSING_PAIRS -> valuesOf("PassingPairs", "passed", BitMatrix.class);
+            case PASSING_PAIRS ->
+                    valuesOf("PassingValuePairCache", "passingPairs", BitMatrix.class);
 
-            case PACKET_MASKS -> valuesOf("PacketTupleCheck", "passed", BitMatrix.class);
-            case STEPS -> valuesOf("StepCache$Generation", "holds", BitMatrix.class);
+            case PACKET_MASKS -> valuesOf("PerPacketClaimCheck", "passed", BitMatrix.class);
+            case STEPS ->
+                    valuesOf("StepClaimCache$CacheGeneration", "passingEvents", BitMatrix.class);
             default -> throw new IllegalArgumentException(cache + " has no bit matrix");
         };
     }
 
     private Stream<PairMap> resultMaps(ClaimCache cache) {
         return cache == ClaimCache.REFINEMENTS
-                ? valuesOf("RefinementTable", "stepResults", PairMap.class)
-                : valuesOf("GroupResultCache", "resultsByPart", Object.class)
+                ? valuesOf("RefinementChecker", "stepResults", PairMap.class)
+                : valuesOf("ClaimGroupResultCache", "resultsByStatePart", Object.class)
                         .flatMap(maps -> ((List<?>) maps).stream())
                         .map(PairMap.class::cast);
     }
 
     private Stream<Object[][]> cachedGroupLists() {
-        return valuesOf("HostGroups$GroupsByEvent", "groupLists", Object[][].class);
+        return valuesOf("HostClaimGroups$GroupsByEvent", "groupLists", Object[][].class);
     }
 
     /// Returns true if a cache contains at least one entry.
@@ -116,11 +118,13 @@ final class CacheInternals {
         return switch (cache) {
             case PASSING_PAIRS, PACKET_MASKS, STEPS ->
                     bitMatrices(cache)
-                            .anyMatch(bits -> ids().anyMatch(row -> bits.row(row).length > 0));
+                            .anyMatch(
+                                    bits -> ids().anyMatch(row -> bits.wordsOfRow(row).length > 0));
             case GROUP_RESULTS, REFINEMENTS -> resultMaps(cache).anyMatch(map -> map.size() > 0);
             case HOST_GROUPS -> cachedGroupLists().anyMatch(lists -> lists[0] != null);
             case READ_TRACKING -> instancesOf("SlotProjection").findAny().isPresent();
-            case PACKET_SEARCHES -> instancesOf("SearchCache$Result").findAny().isPresent();
+            case PACKET_SEARCHES ->
+                    instancesOf("PacketQueryCache$CachedResult").findAny().isPresent();
         };
     }
 
@@ -130,7 +134,7 @@ final class CacheInternals {
             case PASSING_PAIRS, PACKET_MASKS, STEPS ->
                     bitMatrices(cache)
                             .forEach(bits ->
-                                    ids().forEach(row -> ids().forEach(bit -> bits.add(row, bit))));
+                                    ids().forEach(row -> ids().forEach(bit -> bits.set(row, bit))));
             case GROUP_RESULTS, REFINEMENTS ->
                     resultMaps(cache).forEach(CacheInternals::fillWithPasses);
             case HOST_GROUPS ->
@@ -143,10 +147,11 @@ final class CacheInternals {
                                                             ? null
                                                             : Arrays.copyOf(lists[i], 0)));
             case READ_TRACKING ->
-                    valuesOf("SlotProjection", "idsByValue", int[].class)
+                    valuesOf("SlotProjection", "projectionIdByValueId", int[].class)
                             .forEach(projections -> Arrays.fill(projections, 1));
             case PACKET_SEARCHES ->
-                    instancesOf("SearchCache").forEach(CacheInternals::putPassesWithoutSearches);
+                    instancesOf("PacketQueryCache")
+                            .forEach(CacheInternals::putPassesWithoutSearches);
         }
     }
 
@@ -173,7 +178,7 @@ final class CacheInternals {
                 put.invoke(cache, hostState, 0, Optional.of(List.of()), HOLDS);
             }
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("SearchCache.put", e);
+            throw new LinkageError("PacketQueryCache.put", e);
         }
     }
 }

@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.testing.Seeds;
 
@@ -28,11 +28,11 @@ class CacheSwitchTest {
     private static final int SEEDS = 8;
     private static final CacheSettings ALL_CACHES = CacheSettings.of(Optimizations.EAGER);
 
-    private record Search(Claims claims, Verdict verdict, long distinctStates) {
+    private record Search(ClaimMonitor claims, Verdict verdict, long distinctStates) {
 
         static Search of(Instance instance, CacheSettings settings) {
             var tables = new Tables(instance, Optimizations.EAGER);
-            var claims = new Claims(tables, settings);
+            var claims = new ClaimMonitor(tables, settings);
             var report =
                     Explorer.explore(
                             tables,
@@ -61,7 +61,7 @@ class CacheSwitchTest {
         for (int i = 0; i < SEEDS; i++) {
             var instance = RandomClaims.using(cache, Seeds.ofInt(i));
             var enabled = Search.of(instance, ALL_CACHES);
-            var disabled = Search.of(instance, ALL_CACHES.without(cache));
+            var disabled = Search.of(instance, ALL_CACHES.withoutCache(cache));
             assertEquals(enabled.result(), disabled.result(), instance.bounds()::toString);
             assertFalse(new CacheInternals(disabled.claims).hasEntries(cache));
             cacheWasUsed |= new CacheInternals(enabled.claims).hasEntries(cache);

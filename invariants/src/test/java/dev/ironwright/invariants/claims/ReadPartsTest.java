@@ -10,7 +10,7 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.fixtures.Couriers;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
@@ -76,8 +76,9 @@ class ReadPartsTest {
     private static EvaluationCounts assertAgreement(Instance instance) {
         var tables = new Tables(instance);
         var settings = CacheSettings.of(tables.optimizations());
-        var tracked = new Claims(tables, settings.withTrackingThreshold(0));
-        var untracked = new Claims(tables, settings.withTrackingThreshold(UNREACHABLE_THRESHOLD));
+        var tracked = new ClaimMonitor(tables, settings.withTrackingThreshold(0));
+        var untracked =
+                new ClaimMonitor(tables, settings.withTrackingThreshold(UNREACHABLE_THRESHOLD));
         var seen = new HashSet<ImmutableIntArray>();
         var frontier = new ArrayDeque<int[]>();
         for (var state : tables.initial()) {
@@ -117,7 +118,7 @@ class ReadPartsTest {
     /// Checks the step claims on one transition, using the cache of passing steps as a search
     /// does. Asserts that the result is `violatedClaim`.
     private static void assertSameStep(
-            int violatedClaim, Claims claims, int[] before, int event, Arrival step) {
+            int violatedClaim, ClaimMonitor claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);
         if (!claims.allowsStuttering(context, before)) {
             return;

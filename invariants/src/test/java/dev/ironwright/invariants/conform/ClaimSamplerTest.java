@@ -48,24 +48,25 @@ class ClaimSamplerTest {
     private final Instance instance =
             Model.of(ConstantState.class).within(Map.of(), Optional.empty());
     private final KnownHosts knownHosts = new KnownHosts(instance);
-    private final SystemState state =
-            new SystemState(instance, 10, List.of(new ConstantState.Stone(2)), Optional.empty());
+    private final ReplayedSystemState state =
+            new ReplayedSystemState(
+                    instance, 10, List.of(new ConstantState.Stone(2)), Optional.empty());
 
     @Test
     void slowClaimsAreReportedAndThenSkipped() {
         var claims = new ClaimSampler(instance, Duration.ofNanos(-1));
-        assertThrows(SlowClaimException.class, () -> claims.check(state, knownHosts));
-        assertThrows(SlowClaimException.class, () -> claims.check(state, knownHosts));
-        assertEquals(0, claims.checkedStates());
-        assertEquals(List.of("Heavy", "Light"), claims.slow());
-        assertTrue(claims.check(state, knownHosts).isEmpty());
-        assertEquals(1, claims.checkedStates());
+        assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));
+        assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));
+        assertEquals(0, claims.checkedStateCount());
+        assertEquals(List.of("Heavy", "Light"), claims.timedOutClaimNames());
+        assertTrue(claims.checkClaims(state, knownHosts).isEmpty());
+        assertEquals(1, claims.checkedStateCount());
     }
 
     @Test
     void claimsWithinTimeLimitAreAllEvaluated() {
         var claims = new ClaimSampler(instance, Duration.ofHours(1));
-        assertEquals("Light", claims.check(state, knownHosts).orElseThrow().property());
-        assertEquals(List.of(), claims.slow());
+        assertEquals("Light", claims.checkClaims(state, knownHosts).orElseThrow().property());
+        assertEquals(List.of(), claims.timedOutClaimNames());
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.conform.LogReplayer.Memory;
+import dev.ironwright.invariants.conform.LogReplayer.MemoryLimits;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -26,7 +26,7 @@ import java.util.Optional;
 class LogReplayerTest {
 
     private static final String LOG_SUFFIX = ".log";
-    private static final Memory AMPLE_MEMORY = new Memory(100, 100);
+    private static final MemoryLimits AMPLE_MEMORY = new MemoryLimits(100, 100);
 
     @TempDir Path folder;
 
@@ -123,25 +123,27 @@ class LogReplayerTest {
                 .formatted(host, number);
     }
 
-    private LogReplayer follower(Memory memory) throws IOException {
+    private LogReplayer follower(MemoryLimits memory) throws IOException {
         writeHeader("player0", 0);
-        assertTrue(Logs.growing(folder, LOG_SUFFIX, 2).isEmpty());
+        assertTrue(StepLogs.openWhileRunning(folder, LOG_SUFFIX, 2).isEmpty());
         writeHeader("player1", 0);
-        return Logs.growing(folder, LOG_SUFFIX, 2).orElseThrow().follower(rally(), memory);
+        return StepLogs.openWhileRunning(folder, LOG_SUFFIX, 2)
+                .orElseThrow()
+                .createLiveReplayer(rally(), memory);
     }
 
     private static void assertConforms(int steps, LogReplayer follower) throws IOException {
-        assertEquals(Optional.empty(), follower.follow(100));
-        assertEquals(steps, follower.extent().steps());
-        assertTrue(follower.isLevel());
+        assertEquals(Optional.empty(), follower.replayAvailableLines(100));
+        assertEquals(steps, follower.coverage().acceptedStepCount());
+        assertTrue(follower.hasCaughtUp());
     }
 
     private ConformanceResult conform(Instance instance, String steps) throws IOException {
         Files.deleteIfExists(folder.resolve("player0" + LOG_SUFFIX));
         writeHeader("player0", 0);
         write("player0", steps);
-        try (var logs = new Logs(folder, LOG_SUFFIX)) {
-            return logs.follow(instance);
+        try (var logs = new StepLogs(folder, LOG_SUFFIX)) {
+            return logs.replayToEnd(instance);
         }
     }
 
@@ -152,7 +154,9 @@ class LogReplayerTest {
             assertThrows(UnreadableLogException.class, () -> conform(rally(), text), text);
         }
         for (int end = 0; end < step.length() - 1; end++) {
-            assertEquals(1, conform(rally(), step + step.substring(0, end)).extent().steps());
+            assertEquals(
+                    1,
+                    conform(rally(), step + step.substring(0, end)).coverage().acceptedStepCount());
         }
     }
 
@@ -190,7 +194,7 @@ class LogReplayerTest {
 """;
         var instance = Model.of(Service.class).within(Map.of(), Optional.of(network));
         return conform(instance, line.formatted(first, 1) + line.formatted(second, 2))
-                instanceof ConformanceResult.Agrees;
+                instanceof ConformanceResult.Conforms;
     }
 
     @Test
@@ -213,7 +217,7 @@ class LogReplayerTest {
         assertConforms(1, follower);
         write("player1", next.substring(40));
         assertConforms(2, follower);
-        assertEquals(Optional.empty(), follower.follow(1));
+        assertEquals(Optional.empty(), follower.replayAvailableLines(1));
     }
 
     @Test
@@ -230,7 +234,9 @@ class LogReplayerTest {
     void receiptOfUnsentPacketFailsConformance() throws IOException {
         var follower = follower(AMPLE_MEMORY);
         write("player1", hit("player1", "player0", 1, 1));
-        assertInstanceOf(ConformanceResult.Differs.class, follower.follow(100).orElseThrow());
+        assertInstanceOf(
+                ConformanceResult.StepMismatch.class,
+                follower.replayAvailableLines(100).orElseThrow());
     }
 
     @Test
@@ -238,13 +244,13 @@ class LogReplayerTest {
         var follower = follower(AMPLE_MEMORY);
         write("player1", hit("player1", "fan123456", 7, 1));
         assertConforms(1, follower);
-        var recent = follower.recent();
+        var recent = follower.recentSteps();
         var fan = new HostId("fan", 123_456);
         assertEquals(
                 List.of("player0", "player1", "fan0", "fan123456"),
-                recent.instance().hosts().stream().map(HostId::toString).toList());
+                recent.instanceWithClients().hosts().stream().map(HostId::toString).toList());
         assertEquals(fan, recent.trace().last().network().getFirst().source());
-        assertEquals(2, recent.outline(List.of(1)).last().hosts().size());
+        assertEquals(2, recent.outlineTrace(List.of(1)).last().hosts().size());
     }
 
     @Test
@@ -253,19 +259,19 @@ class LogReplayerTest {
         for (int hits = 1; hits < 5; hits++) {
             write("player0", serve("player0", "player1", hits));
         }
-        var result = follower.follow(100);
+        var result = follower.replayAvailableLines(100);
         while (result.isEmpty()) {
             // Claims are evaluated only while they take at most half of the elapsed time.
-            result = follower.follow(100);
+            result = follower.replayAvailableLines(100);
         }
-        var violated = assertInstanceOf(ConformanceResult.Violated.class, result.get());
+        var violated = assertInstanceOf(ConformanceResult.ClaimViolated.class, result.get());
         assertEquals("FewHits", violated.violation().property());
-        assertEquals(4, violated.way().trace().transitions().size());
+        assertEquals(4, violated.recentSteps().trace().transitions().size());
     }
 
     @Test
     void memoryLimitDropsOldStepsWithoutFalseAlarms() throws IOException {
-        var follower = follower(new Memory(2, 1));
+        var follower = follower(new MemoryLimits(2, 1));
         for (int hits = 1; hits < 4; hits++) {
             write("player0", serve("player0", "player1", hits));
         }
@@ -273,10 +279,10 @@ class LogReplayerTest {
         assertConforms(3, follower);
         write("player1", hit("player1", "player0", 1, 1));
         assertConforms(4, follower);
-        assertTrue(follower.forgets());
-        var recent = follower.recent();
+        assertTrue(follower.hasEvictedPackets());
+        var recent = follower.recentSteps();
         assertEquals(2, recent.size());
-        assertEquals(2, recent.leftOut());
+        assertEquals(2, recent.omittedStepCount());
         assertEquals(List.of(3, 1), hits(recent));
         assertFalse(recent.trace().last().network().isEmpty());
     }

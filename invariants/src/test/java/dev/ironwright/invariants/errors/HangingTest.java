@@ -15,7 +15,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Monitors;
 import dev.ironwright.invariants.fixtures.Failures;
@@ -78,7 +78,9 @@ class HangingTest {
     void simulationReportsHangingStep() {
         var tables = new Tables(Model.of(Step.class).within(new None()));
         var plan = new WalkPlan(Seeds.of(0), 1000, 10, false, WalkPlan.Choice.UNIFORM);
-        var report = new RandomWalks(tables, Monitors.of(tables), plan).run(new Control(), _ -> {});
+        var report =
+                new RandomWalkSimulator(tables, Monitors.of(tables), plan)
+                        .run(new Control(), _ -> {});
 
         assertEquals(
                 Mistake.Kind.STEP_HANGS,

@@ -75,7 +75,7 @@ class HangingLivenessTest {
         var plan = Plan.DEFAULT.withWorkers(1).withStepTime(Duration.ofSeconds(1));
 
         var result =
-                Liveness.check(
+                LivenessChecker.check(
                         Model.of(Hanging.class).within(new Bounds()),
                         plan,
                         new Control(),

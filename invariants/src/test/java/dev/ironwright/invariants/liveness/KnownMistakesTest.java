@@ -99,7 +99,7 @@ class KnownMistakesTest {
 
     private static LivenessReport check(Instance instance, Plan.Symmetry symmetry) {
         var plan = Plan.DEFAULT.withWorkers(1).withDeadlock(false).withSymmetry(symmetry);
-        return Liveness.check(instance, plan, new Control(), Progress.Listener.SILENT);
+        return LivenessChecker.check(instance, plan, new Control(), Progress.Listener.SILENT);
     }
 
     private static Lasso lasso(LivenessReport found) {
@@ -129,7 +129,7 @@ class KnownMistakesTest {
                 List.of(
                         "strong fairness of Spin has no effect: the step that it covers never"
                                 + " changes the state"),
-                found.idle());
+                found.fairnessWarnings());
     }
 
     @Test
@@ -157,12 +157,14 @@ class KnownMistakesTest {
     void leadsToWithUnreachablePremiseIsReportedAsVacuous() {
         var found = check(new Ring.RingBounds(9, true, false, true, false));
         assertEquals("holds", found.report().verdict().label());
-        var ends = found.claims().getFirst();
-        assertEquals(List.of(), ends.notes());
-        var leaves = found.claims().getLast();
-        assertTrue(leaves.notes().toString().contains("holds trivially"), leaves.notes()::toString);
-        assertEquals(List.of("weak fairness of Go"), leaves.unneeded());
-        assertEquals(List.of(), ends.unneeded());
+        var ends = found.claimResults().getFirst();
+        assertEquals(List.of(), ends.warnings());
+        var leaves = found.claimResults().getLast();
+        assertTrue(
+                leaves.warnings().toString().contains("holds trivially"),
+                leaves.warnings()::toString);
+        assertEquals(List.of("weak fairness of Go"), leaves.unneededFairness());
+        assertEquals(List.of(), ends.unneededFairness());
     }
 
     private static Lasso lasso(Instance instance) {
@@ -253,7 +255,7 @@ class KnownMistakesTest {
         for (var symmetry : Plan.Symmetry.values()) {
             var holds = check(fairInstance, symmetry);
             assertEquals("holds", holds.report().verdict().label());
-            assertEquals(2, holds.claims().getFirst().tuples());
+            assertEquals(2, holds.claimResults().getFirst().bindingCount());
         }
         assertFalse(check(fairInstance, Plan.Symmetry.ON).report().census().distinct() > 3);
     }

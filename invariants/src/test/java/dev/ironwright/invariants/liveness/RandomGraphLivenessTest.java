@@ -84,10 +84,10 @@ class RandomGraphLivenessTest {
         var instance =
                 Model.of(RandomGraphWalk.class, constraints)
                         .within(new RandomGraphWalk.Bounds(seed));
-        return Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT)
-                .claims()
+        return LivenessChecker.check(instance, PLAN, new Control(), Progress.Listener.SILENT)
+                .claimResults()
                 .stream()
-                .map(claim -> claim.answer().label())
+                .map(claim -> claim.verdict().label())
                 .toList();
     }
 
@@ -95,20 +95,20 @@ class RandomGraphLivenessTest {
         var bounds = new RandomGraphWalk.Bounds(seed);
         var bruteForce = new BruteForce(bounds);
         var instance = Model.of(RandomGraphWalk.class).within(bounds);
-        var found = Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
-        for (var claim : found.claims()) {
+        var found = LivenessChecker.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
+        for (var claim : found.claimResults()) {
             boolean holds =
-                    switch (claim.claim()) {
+                    switch (claim.claimName()) {
                         case "Leads" -> bruteForce.leadsToHolds();
                         case "Recurs" -> bruteForce.alwaysEventuallyHolds();
                         default -> bruteForce.eventuallyAlwaysHolds();
                     };
-            assertEquals(holds ? "holds" : "liveness", claim.answer().label(), claim.claim());
-            if (claim.answer() instanceof LivenessVerdict.Violated(var _, var lasso)) {
-                assertValidCounterexample(claim.claim(), bounds, lasso);
+            assertEquals(holds ? "holds" : "liveness", claim.verdict().label(), claim.claimName());
+            if (claim.verdict() instanceof LivenessVerdict.Violated(var _, var lasso)) {
+                assertValidCounterexample(claim.claimName(), bounds, lasso);
             }
         }
-        assertEquals(3, found.claims().size());
+        assertEquals(3, found.claimResults().size());
     }
 
     /// Asserts that the lasso is a fair execution of the model and violates the claim.

@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.fixtures.Sweeps;
-import dev.ironwright.invariants.liveness.LinkReport.Kind;
+import dev.ironwright.invariants.liveness.ProofLinkReport.FlawKind;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Fairness;
@@ -88,21 +88,22 @@ class RandomProtocolLivenessTest {
         }
 
         void compare() {
-            var found = Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
+            var found =
+                    LivenessChecker.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
             assertEquals(graph.states().size(), found.report().census().distinct(), this::toString);
             if (graph.states().isEmpty()) {
                 assertInstanceOf(Verdict.Failed.class, found.report().verdict(), this::toString);
                 return;
             }
-            for (var claim : found.claims()) {
+            for (var claim : found.claimResults()) {
                 assertEquals(
-                        holds(claim.claim()),
-                        !(claim.answer() instanceof LivenessVerdict.Violated),
-                        () -> claim.claim() + " " + this);
-                seen.add(claim.claim() + (holds(claim.claim()) ? "" : "-not"));
-                claim.chains().forEach(this::compare);
+                        holds(claim.claimName()),
+                        !(claim.verdict() instanceof LivenessVerdict.Violated),
+                        () -> claim.claimName() + " " + this);
+                seen.add(claim.claimName() + (holds(claim.claimName()) ? "" : "-not"));
+                claim.chainReports().forEach(this::compare);
             }
-            assertEquals(5, found.claims().size());
+            assertEquals(5, found.claimResults().size());
         }
 
         private boolean holds(String claim) {
@@ -161,25 +162,25 @@ class RandomProtocolLivenessTest {
                     s -> from.test(s) && !to.test(s), to.negate(), to.negate());
         }
 
-        private void compare(ChainReport report) {
-            int host = ((RandomTokenProtocol.Goes) report.tuple()).host().id().index();
-            for (int link = 0; link < report.links().size(); link++) {
-                var kinds = EnumSet.noneOf(Kind.class);
-                report.links().get(link).flaws().forEach(flaw -> kinds.add(flaw.kind()));
+        private void compare(ProofChainReport report) {
+            int host = ((RandomTokenProtocol.Goes) report.chainInstance()).host().id().index();
+            for (int link = 0; link < report.linkReports().size(); link++) {
+                var kinds = EnumSet.noneOf(FlawKind.class);
+                report.linkReports().get(link).flaws().forEach(flaw -> kinds.add(flaw.kind()));
                 kinds.forEach(kind -> seen.add(kind.name().toLowerCase(Locale.ROOT)));
                 int linkIndex = link;
                 assertEquals(
                         flaws(link, host), kinds, () -> "link=%d of %s".formatted(linkIndex, this));
             }
-            if (report.sound()) {
+            if (report.areAllLinksValid()) {
                 seen.add("sound");
                 assertTrue(
                         leadsTo(s -> rank(s, host) >= 0, s -> rank(s, host) == 2), this::toString);
             }
         }
 
-        private Set<Kind> flaws(int link, int host) {
-            var kinds = EnumSet.noneOf(Kind.class);
+        private Set<FlawKind> flaws(int link, int host) {
+            var kinds = EnumSet.noneOf(FlawKind.class);
             for (int state = 0; state < graph.states().size(); state++) {
                 if (rank(state, host) == link) {
                     var helper = chain(state, host).links().get(link).helper();
@@ -195,23 +196,25 @@ class RandomProtocolLivenessTest {
             return kinds;
         }
 
-        private static Set<Kind> transitionFlaws(boolean helps, int rank, int link) {
-            if (rank < 0) return EnumSet.of(Kind.GAP);
-            if (rank < link) return EnumSet.of(Kind.BACK);
-            return helps && rank == link ? EnumSet.of(Kind.NO_HELP) : EnumSet.noneOf(Kind.class);
+        private static Set<FlawKind> transitionFlaws(boolean helps, int rank, int link) {
+            if (rank < 0) return EnumSet.of(FlawKind.GAP);
+            if (rank < link) return EnumSet.of(FlawKind.BACK);
+            return helps && rank == link
+                    ? EnumSet.of(FlawKind.NO_HELP)
+                    : EnumSet.noneOf(FlawKind.class);
         }
 
         /// Checks the action that should advance one stage (`link`) of a liveness proof.
         /// Returns the errors found in the given state: the action has no fairness condition,
         /// is disabled, or can stay disabled forever.
-        private Set<Kind> enablingFlaws(Helper helper, int state, int link, int host) {
+        private Set<FlawKind> enablingFlaws(Helper helper, int state, int link, int host) {
             IntPredicate waits = s -> rank(s, host) == link && !enabled(helper, s);
-            if (isStronglyFair(helper).isEmpty()) return EnumSet.of(Kind.UNFAIR);
-            if (!waits.test(state)) return EnumSet.noneOf(Kind.class);
-            if (!isStronglyFair(helper).get()) return EnumSet.of(Kind.DISABLED);
+            if (isStronglyFair(helper).isEmpty()) return EnumSet.of(FlawKind.UNFAIR);
+            if (!waits.test(state)) return EnumSet.noneOf(FlawKind.class);
+            if (!isStronglyFair(helper).get()) return EnumSet.of(FlawKind.DISABLED);
             return graph.hasFairBehaviour(waits, waits, waits)
-                    ? EnumSet.of(Kind.STARVED)
-                    : EnumSet.noneOf(Kind.class);
+                    ? EnumSet.of(FlawKind.STARVED)
+                    : EnumSet.noneOf(FlawKind.class);
         }
 
         private boolean enabled(Helper helper, int state) {

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
@@ -33,8 +33,8 @@ final class ReferenceLivenessGraph {
 
     ReferenceLivenessGraph(Instance instance, Predicate<GlobalState> admitted) {
         fairness = instance.setup().fairness();
-        var stepper = new Stepper(instance);
-        stepper.initial().stream().filter(admitted).forEach(states::add);
+        var stepper = new SuccessorGenerator(instance);
+        stepper.initialStates().stream().filter(admitted).forEach(states::add);
         for (int at = 0; at < states.size(); at++) {
             var state = states.get(at);
             var steps = new ArrayList<NumberedStep>();

@@ -7,9 +7,9 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Sweeps;
-import dev.ironwright.invariants.liveness.LinkReport.Kind;
+import dev.ironwright.invariants.liveness.ProofLinkReport.FlawKind;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -90,36 +90,38 @@ class TimedLinksTest {
 
     @Test
     void maximumDurationOfLivenessProofStageMatchesBruteForce() {
-        var seen = new TreeSet<Kind>();
+        var seen = new TreeSet<FlawKind>();
         Sweeps.forEach(
                 Sweeps.anchoredRange(0, 60),
                 seed -> {
                     var bounds = new Changing.Bounds(seed);
                     var instance = Model.of(Changing.class).within(bounds);
                     var found =
-                            Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
-                    for (var chain : found.claims().getFirst().chains()) {
-                        int host = ((Changing.Passes) chain.tuple()).host().id().index();
-                        var link = chain.links().getFirst();
+                            LivenessChecker.check(
+                                    instance, PLAN, new Control(), Progress.Listener.SILENT);
+                    for (var chain : found.claimResults().getFirst().chainReports()) {
+                        int host = ((Changing.Passes) chain.chainInstance()).host().id().index();
+                        var link = chain.linkReports().getFirst();
                         link.flaws().forEach(flaw -> seen.add(flaw.kind()));
                         compare(bounds, link, maxTicksInLink(instance, bounds, host));
                     }
                 });
-        assertTrue(seen.contains(Kind.LATE), seen::toString);
-        assertTrue(seen.contains(Kind.UNFAIR), seen::toString);
-        assertTrue(seen.contains(Kind.STARVED), seen::toString);
+        assertTrue(seen.contains(FlawKind.LATE), seen::toString);
+        assertTrue(seen.contains(FlawKind.UNFAIR), seen::toString);
+        assertTrue(seen.contains(FlawKind.STARVED), seen::toString);
     }
 
-    private static void compare(Changing.Bounds bounds, LinkReport link, Optional<Integer> ticks) {
+    private static void compare(
+            Changing.Bounds bounds, ProofLinkReport link, Optional<Integer> ticks) {
         var expected =
                 ticks.map(n -> n == 1 ? "1 tick" : n + " ticks")
                         .map(" (at most %s)"::formatted)
                         .orElse("");
         assertEquals(
                 Optional.of("it waits for clock ticks" + expected),
-                link.timing(),
+                link.timeDependence(),
                 bounds::toString);
-        boolean late = link.flaws().stream().anyMatch(flaw -> flaw.kind() == Kind.LATE);
+        boolean late = link.flaws().stream().anyMatch(flaw -> flaw.kind() == FlawKind.LATE);
         assertEquals(ticks.orElse(0) > bounds.maxTicks(), late, bounds::toString);
     }
 
@@ -128,8 +130,8 @@ class TimedLinksTest {
     /// the stage was entered.
     private static Optional<Integer> maxTicksInLink(
             Instance instance, Changing.Bounds bounds, int host) {
-        var stepper = new Stepper(instance);
-        var states = new ArrayList<>(stepper.initial());
+        var stepper = new SuccessorGenerator(instance);
+        var states = new ArrayList<>(stepper.initialStates());
         var stays = new HashSet<Stay>();
         states.stream()
                 .filter(state -> claim(state, bounds, host).in())

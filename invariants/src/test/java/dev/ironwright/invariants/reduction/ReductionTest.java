@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Sweeps;
-import dev.ironwright.invariants.reduction.IoEvent.FoundNothing;
-import dev.ironwright.invariants.reduction.IoEvent.Parcel;
-import dev.ironwright.invariants.reduction.IoEvent.ReadClock;
-import dev.ironwright.invariants.reduction.IoEvent.Received;
-import dev.ironwright.invariants.reduction.IoEvent.Sent;
+import dev.ironwright.invariants.reduction.IoEvent.ClockRead;
+import dev.ironwright.invariants.reduction.IoEvent.EmptyReceive;
+import dev.ironwright.invariants.reduction.IoEvent.LoggedPacket;
+import dev.ironwright.invariants.reduction.IoEvent.PacketReceived;
+import dev.ironwright.invariants.reduction.IoEvent.PacketSent;
 import dev.ironwright.invariants.reduction.ReductionViolation.Rule;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
@@ -33,8 +33,8 @@ import java.util.Set;
 /// execution.
 class ReductionTest {
 
-    private static final Parcel TO_B = new Parcel("a", "b", "ping");
-    private static final Parcel TO_A = new Parcel("b", "a", "pong");
+    private static final LoggedPacket TO_B = new LoggedPacket("a", "b", "ping");
+    private static final LoggedPacket TO_A = new LoggedPacket("b", "a", "pong");
 
     @Tag("integration")
     @ParameterizedTest
@@ -59,30 +59,33 @@ class ReductionTest {
         var instance = RandomProtocols.instance(seed, network);
         var random = new Random(seed);
         var trace = walk(instance, random);
-        if (Interleaving.refusal(trace, network).isPresent()) {
+        if (RandomIoInterleaver.unsupportedReason(trace, network).isPresent()) {
             return false;
         }
-        var log = Interleaving.of(trace, network, random);
-        assertEquals(Optional.empty(), Obligation.breach(log));
-        var reduced = LiptonReduction.of(log);
+        var log = RandomIoInterleaver.interleave(trace, network, random);
+        assertEquals(Optional.empty(), ReductionObligation.findViolation(log));
+        var reduced = LiptonReduction.reduce(log);
         assertStepsAreAtomic(log, reduced);
-        reduced.moves().forEach(ReductionTest::assertCommutes);
-        assertTrue(new ReductionReplay(instance).of(trace, reduced.steps()).isPresent());
+        reduced.eventMoves().forEach(ReductionTest::assertCommutes);
+        assertTrue(
+                new ReductionReplay(instance)
+                        .replayReordered(trace, reduced.atomicSteps())
+                        .isPresent());
         return true;
     }
 
     /// Returns a random trace of up to 12 steps. Uses only steps that can be split into
     /// separate send and receive events.
     private static Trace walk(Instance instance, Random random) {
-        var stepper = new Stepper(instance);
-        var trace = new Trace(stepper.initial().getFirst(), List.of());
+        var stepper = new SuccessorGenerator(instance);
+        var trace = new Trace(stepper.initialStates().getFirst(), List.of());
         for (int i = 0; i < 12; i++) {
             var prefix = trace;
             var network = instance.setup().network();
             var next =
                     stepper.successors(trace.last()).stream()
                             .filter(it ->
-                                    Interleaving.refusal(
+                                    RandomIoInterleaver.unsupportedReason(
                                                     new Trace(prefix.initial(), List.of(it)),
                                                     network)
                                             .isEmpty())
@@ -97,89 +100,95 @@ class ReductionTest {
 
     /// Asserts that the events of each step are contiguous after the reduction, and that each
     /// host keeps its events in their original order.
-    private static void assertStepsAreAtomic(EventLog log, LiptonReduction.Reduced reduced) {
+    private static void assertStepsAreAtomic(IoEventLog log, LiptonReduction.ReducedLog reduced) {
         var hosts = log.events().stream().map(IoEvent::host).distinct().toList();
         for (var host : hosts) {
             assertEquals(
                     log.events().stream().filter(it -> it.host().equals(host)).toList(),
-                    reduced.steps().stream()
+                    reduced.atomicSteps().stream()
                             .filter(it -> it.host().equals(host))
                             .flatMap(it -> it.events().stream())
                             .toList());
         }
-        var names = reduced.steps().stream().map(it -> it.host() + it.step()).toList();
+        var names = reduced.atomicSteps().stream().map(it -> it.host() + it.stepNumber()).toList();
         assertEquals(Set.copyOf(names).size(), names.size());
     }
 
-    private static void assertCommutes(LiptonReduction.Move move) {
-        for (var other : move.past()) {
+    private static void assertCommutes(LiptonReduction.EventMove move) {
+        for (var other : move.passedEvents()) {
             assertFalse(other.host().equals(move.event().host()));
-            assertTrue(move.event().movesRight() || move.event().movesLeft());
+            assertTrue(move.event().isRightMover() || move.event().isLeftMover());
         }
     }
 
     @Test
     void reductionMovesReceivesAndSendsNextToTheClockReadOfTheirStep() {
-        var in = new Received("b", 1, TO_B);
-        var clock = new ReadClock("b", 1);
-        var out = new Sent("b", 1, TO_A);
-        var other = new Sent("c", 1, new Parcel("c", "a", "x"));
-        var later = new ReadClock("c", 2);
-        var log = new EventLog(Set.of(TO_B), List.of(in, other, clock, later, out));
-        var reduced = LiptonReduction.of(log);
+        var in = new PacketReceived("b", 1, TO_B);
+        var clock = new ClockRead("b", 1);
+        var out = new PacketSent("b", 1, TO_A);
+        var other = new PacketSent("c", 1, new LoggedPacket("c", "a", "x"));
+        var later = new ClockRead("c", 2);
+        var log = new IoEventLog(Set.of(TO_B), List.of(in, other, clock, later, out));
+        var reduced = LiptonReduction.reduce(log);
         assertEquals(
                 List.of(
-                        new LiptonReduction.Move(in, List.of(other)),
-                        new LiptonReduction.Move(out, List.of(later))),
-                reduced.moves());
+                        new LiptonReduction.EventMove(in, List.of(other)),
+                        new LiptonReduction.EventMove(out, List.of(later))),
+                reduced.eventMoves());
         assertEquals(
                 List.of("c1", "b1", "c2"),
-                reduced.steps().stream().map(it -> it.host() + it.step()).toList());
+                reduced.atomicSteps().stream().map(it -> it.host() + it.stepNumber()).toList());
     }
 
     @Test
     void sendBeforeReceiveInOneStepIsRejected() {
         assertRejected(
                 Rule.RECEIVES_THEN_CLOCK_THEN_SENDS,
-                new Sent("b", 1, TO_A),
-                new Received("b", 1, TO_B));
+                new PacketSent("b", 1, TO_A),
+                new PacketReceived("b", 1, TO_B));
     }
 
     @Test
     void secondTimeDependentOperationInOneStepIsRejected() {
         assertRejected(
                 Rule.RECEIVES_THEN_CLOCK_THEN_SENDS,
-                new ReadClock("b", 1),
-                new FoundNothing("b", 1));
+                new ClockRead("b", 1),
+                new EmptyReceive("b", 1));
     }
 
     @Test
     void overlappingStepsOfOneHostAreRejected() {
         assertRejected(
-                Rule.ONE_STEP_AFTER_THE_OTHER, new Sent("b", 2, TO_A), new Sent("b", 1, TO_A));
+                Rule.ONE_STEP_AFTER_THE_OTHER,
+                new PacketSent("b", 2, TO_A),
+                new PacketSent("b", 1, TO_A));
     }
 
     @Test
     void receiveBeforeMatchingSendIsRejected() {
         assertRejected(
-                Rule.SENT_BEFORE_RECEIVED, new Received("a", 1, TO_A), new Sent("b", 1, TO_A));
+                Rule.SENT_BEFORE_RECEIVED,
+                new PacketReceived("a", 1, TO_A),
+                new PacketSent("b", 1, TO_A));
     }
 
     @Test
     void sendWithForgedSourceIsRejected() {
-        var forged = new Sent("a", 1, TO_A);
+        var forged = new PacketSent("a", 1, TO_A);
         assertEquals(
                 Rule.OWN_PACKETS,
-                Obligation.breach(new EventLog(Set.of(), List.of(forged))).orElseThrow().rule());
+                ReductionObligation.findViolation(new IoEventLog(Set.of(), List.of(forged)))
+                        .orElseThrow()
+                        .rule());
     }
 
     private static void assertRejected(Rule rule, IoEvent first, IoEvent second) {
-        var between = new ReadClock("c", 1);
-        var log = new EventLog(Set.of(TO_B), List.of(first, between, second));
+        var between = new ClockRead("c", 1);
+        var log = new IoEventLog(Set.of(TO_B), List.of(first, between, second));
         assertEquals(
                 Optional.of(new ReductionViolation(rule, first, 0, second, 2)),
-                Obligation.breach(log));
-        assertThrows(IllegalArgumentException.class, () -> LiptonReduction.of(log));
+                ReductionObligation.findViolation(log));
+        assertThrows(IllegalArgumentException.class, () -> LiptonReduction.reduce(log));
     }
 
     @ParameterizedTest
@@ -194,18 +203,20 @@ class ReductionTest {
                             var random = new Random(seed);
                             var events =
                                     new ArrayList<>(
-                                            Interleaving.of(walk(instance, random), network, random)
+                                            RandomIoInterleaver.interleave(
+                                                            walk(instance, random), network, random)
                                                     .events());
                             for (int i = 0; i < events.size(); i++) {
                                 var receive = events.get(i);
                                 for (int j = i + 1; j < events.size(); j++) {
-                                    if (receive.movesRight()
+                                    if (receive.isRightMover()
                                             && events.get(j).isOfSameStep(receive)) {
                                         var swapped = new ArrayList<>(events);
                                         swapped.set(i, events.get(j));
                                         swapped.set(j, receive);
                                         assertTrue(
-                                                Obligation.breach(new EventLog(Set.of(), swapped))
+                                                ReductionObligation.findViolation(
+                                                                new IoEventLog(Set.of(), swapped))
                                                         .isPresent());
                                         found++;
                                     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.In;
@@ -116,31 +116,34 @@ class OddTextTest {
     @Test
     void unusualStringsInMessagesSurviveRoundTrip() {
         var instance = instance("x");
-        var stepper = new Stepper(instance);
-        var trace = new Trace(stepper.initial().getFirst(), List.of());
+        var stepper = new SuccessorGenerator(instance);
+        var trace = new Trace(stepper.initialStates().getFirst(), List.of());
         for (var text : TEXTS) {
             trace = trace.then(step(stepper, trace, "Speak[text=" + text + "]"));
         }
         for (var text : TEXTS) {
             trace = trace.then(stepThatReceives(stepper, trace, text));
         }
-        var written = Scenario.of("Talk", "", "speaker", instance, trace);
+        var written = Scenario.fromTrace("Talk", "", "speaker", instance, trace);
         assertEquals(
-                4 + 2 * TEXTS.size(), written.text().split("\\R", -1).length - 1, written.text());
+                4 + 2 * TEXTS.size(),
+                written.toText().split("\\R", -1).length - 1,
+                written.toText());
         var replayed =
-                new ScenarioReplayer(instance).follow(Scenario.parse("talk", written.text()));
-        assertEquals(Optional.empty(), replayed.stop());
+                new ScenarioReplayer(instance).replay(Scenario.parse("talk", written.toText()));
+        assertEquals(Optional.empty(), replayed.earlyStop());
         assertEquals(trace, replayed.trace().orElseThrow());
     }
 
-    private static Trace.Transition step(Stepper stepper, Trace trace, String action) {
+    private static Trace.Transition step(SuccessorGenerator stepper, Trace trace, String action) {
         return stepper.successors(trace.last()).stream()
                 .filter(each -> each.step().toString().contains(action))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static Trace.Transition stepThatReceives(Stepper stepper, Trace trace, String text) {
+    private static Trace.Transition stepThatReceives(
+            SuccessorGenerator stepper, Trace trace, String text) {
         return stepper.successors(trace.last()).stream()
                 .filter(each ->
                         each.after()
@@ -157,19 +160,21 @@ class OddTextTest {
         for (var text : TEXTS) {
             var label = text.strip();
             var instance = instance(label);
-            var trace = new Trace(new Stepper(instance).initial().getFirst(), List.of());
-            var written = Scenario.of("Talk", "", "speaker", instance, trace);
-            var read = Scenario.parse("talk", written.text());
-            assertEquals(label, read.settings().get("label"));
+            var trace =
+                    new Trace(
+                            new SuccessorGenerator(instance).initialStates().getFirst(), List.of());
+            var written = Scenario.fromTrace("Talk", "", "speaker", instance, trace);
+            var read = Scenario.parse("talk", written.toText());
+            assertEquals(label, read.boundSettings().get("label"));
         }
         var olderFormat = Scenario.parse("talk", "Talk\n\nmodel: speaker\nset: label=\"x\"\n");
-        assertEquals("\"x\"", olderFormat.settings().get("label"));
+        assertEquals("\"x\"", olderFormat.boundSettings().get("label"));
     }
 
     @Test
     void multiParagraphDescriptionAndNotesSurviveRoundTrip() {
-        var notes = new ArrayList<Line>();
-        notes.add(new Line.Note(0, "One.\n\nTwo: model: x"));
+        var notes = new ArrayList<ScenarioLine>();
+        notes.add(new ScenarioLine.NoteLine(0, "One.\n\nTwo: model: x"));
         var none = Map.<String, String>of();
         var scenario =
                 new Scenario(
@@ -180,18 +185,18 @@ class OddTextTest {
                         none,
                         Optional.empty(),
                         notes);
-        var read = Scenario.parse("talk", scenario.text());
-        assertEquals("speaker", read.model());
-        assertEquals("One.\n model: a word", read.story());
+        var read = Scenario.parse("talk", scenario.toText());
+        assertEquals("speaker", read.modelName());
+        assertEquals("One.\n model: a word", read.description());
         assertEquals(
                 List.of("note: One.\n      \n      Two: model: x"),
-                read.lines().stream().map(Line::toString).toList());
+                read.lines().stream().map(ScenarioLine::toString).toList());
     }
 
     @Test
     void stringNoneDoesNotMatchEmptyOptional() {
-        assertFalse(ValuePattern.of("none").matches(Optional.empty()));
-        assertTrue(ValuePattern.of(Optional.empty()).matches(Optional.empty()));
-        assertTrue(ValuePattern.of("none").matches(Optional.of("none")));
+        assertFalse(ValuePattern.exactPatternOf("none").matches(Optional.empty()));
+        assertTrue(ValuePattern.exactPatternOf(Optional.empty()).matches(Optional.empty()));
+        assertTrue(ValuePattern.exactPatternOf("none").matches(Optional.of("none")));
     }
 }

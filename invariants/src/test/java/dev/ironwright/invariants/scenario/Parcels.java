@@ -103,7 +103,7 @@ public final class Parcels implements Protocol<Parcels.Bounds> {
     static ReplayResult replay(String... lines) {
         var text = "Parcels\nAbout them.\n\nmodel: parcels\n\n" + String.join("\n", lines) + "\n";
         var scenario = Scenario.parse("parcels.scenario", text);
-        return new ScenarioReplayer(scenario.instance(Model.of(Parcels.class), Map.of()))
-                .follow(scenario);
+        return new ScenarioReplayer(scenario.instantiate(Model.of(Parcels.class), Map.of()))
+                .replay(scenario);
     }
 }

@@ -24,7 +24,7 @@ class QuestionsTest {
     }
 
     private static List<AnswerGrade> answers(ReplayResult replayed) {
-        return replayed.questions().stream().map(ReplayResult.Question::answer).toList();
+        return replayed.questions().stream().map(ReplayResult.GradedQuestion::grade).toList();
     }
 
     private static int revealedSteps(ReplayResult replayed) {
@@ -78,11 +78,11 @@ class QuestionsTest {
                         "ask: porter0.weight",
                         "porter0: Take <- sender1");
         assertFalse(replayed.passed());
-        assertEquals(2, replayed.problems().size());
+        assertEquals(2, replayed.failureMessages().size());
         assertTrue(
-                replayed.problems().stream().noneMatch(each -> each.contains("is 2")),
-                replayed.problems()::toString);
-        assertTrue(replayed.stop().orElseThrow().instead().isEmpty());
+                replayed.failureMessages().stream().noneMatch(each -> each.contains("is 2")),
+                replayed.failureMessages()::toString);
+        assertTrue(replayed.earlyStop().orElseThrow().suggestedLines().isEmpty());
     }
 
     @Test
@@ -97,7 +97,7 @@ class QuestionsTest {
         assertTrue(replayDeliveryThen("ask: porter0.weight").passed());
         assertEquals(
                 List.of("parcels.scenario:8: ask: porter0.weight == 3 is wrong"),
-                replayDeliveryThen("ask: porter0.weight == 3").problems());
+                replayDeliveryThen("ask: porter0.weight == 3").failureMessages());
     }
 
     @ParameterizedTest
@@ -112,14 +112,14 @@ class QuestionsTest {
     void malformedQuestionIsRejected(String line, String expectedMessage) {
         var thrown =
                 org.junit.jupiter.api.Assertions.assertThrows(
-                        ScenarioException.class, () -> Line.parse(line));
-        assertTrue(thrown.rule().contains(expectedMessage), thrown.rule());
+                        ScenarioSyntaxException.class, () -> ScenarioLine.parse(line));
+        assertTrue(thrown.problem().contains(expectedMessage), thrown.problem());
     }
 
     @Test
     void questionSurvivesParseAndFormat() {
         for (var text : List.of("ask: porter0.taken[0]", "ask: sender0 == (sent=1, eager=true)")) {
-            assertEquals(text, Line.parse(text).toString());
+            assertEquals(text, ScenarioLine.parse(text).toString());
         }
     }
 }

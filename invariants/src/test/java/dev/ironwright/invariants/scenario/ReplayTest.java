@@ -25,10 +25,10 @@ class ReplayTest {
                         "porter0: Take <- sender0 => porter0.weight == 2",
                         "check: porter0.taken == [(weight=2)] and porter0.known == {sender0}",
                         "check: network has no Parcel");
-        assertEquals(List.of(), replayed.problems());
+        assertEquals(List.of(), replayed.failureMessages());
         assertEquals(3, replayed.trace().orElseThrow().length());
-        assertEquals(1, replayed.notes().getFirst().position());
-        assertEquals(2, replayed.checks().getLast().position());
+        assertEquals(1, replayed.notes().getFirst().stepCount());
+        assertEquals(2, replayed.checkResults().getLast().stepCount());
         assertTrue(replayed.passed());
     }
 
@@ -46,29 +46,31 @@ class ReplayTest {
                     lose: sender0 -> porter0 Parcel          | the step is not enabled: no matching packet can be lost in this state
                     """)
     void impossibleStepStopsReplayWithReason(String line, String why) {
-        var stop = Parcels.replay(line).stop().orElseThrow();
-        assertTrue(stop.why().startsWith(why), stop::why);
-        assertEquals(6, stop.line().number());
+        var stop = Parcels.replay(line).earlyStop().orElseThrow();
+        assertTrue(stop.reason().startsWith(why), stop::reason);
+        assertEquals(6, stop.line().lineNumber());
     }
 
     @Test
     void ambiguousStepListsMatchingSteps() {
-        var stop = Parcels.replay("sender0: Hand").stop().orElseThrow();
-        assertEquals(List.of("sender0: Hand(weight=1)", "sender0: Hand(weight=2)"), stop.instead());
+        var stop = Parcels.replay("sender0: Hand").earlyStop().orElseThrow();
+        assertEquals(
+                List.of("sender0: Hand(weight=1)", "sender0: Hand(weight=2)"),
+                stop.suggestedLines());
     }
 
     @Test
     void stepWithSeveralOutcomesIsAmbiguousUnlessOneIsSelected() {
         var stop =
                 Parcels.replay("sender0: Hand(weight=1)", "porter0: Take <- sender0")
-                        .stop()
+                        .earlyStop()
                         .orElseThrow();
         assertEquals(
                 List.of(
                         "porter0: Take <- sender0 Parcel => porter0.taken == [(weight=1,"
                                 + " remark=none)]",
                         "porter0: Take <- sender0 Parcel => porter0.taken == []"),
-                stop.instead());
+                stop.suggestedLines());
     }
 
     @Test
@@ -78,10 +80,10 @@ class ReplayTest {
                                 "sender0: Hand(weight=1)",
                                 "sender0: Hand(weight=1)",
                                 "sender0: Hand(weight=1)")
-                        .stop()
+                        .earlyStop()
                         .orElseThrow();
-        assertEquals("the step is not enabled: has no parcel left", stop.why());
-        assertEquals(2, stop.position());
+        assertEquals("the step is not enabled: has no parcel left", stop.reason());
+        assertEquals(2, stop.stepCount());
     }
 
     @ParameterizedTest
@@ -109,10 +111,10 @@ class ReplayTest {
                     """)
     void failedAssertionReportsActualValue(String check, String found) {
         var replayed = Parcels.replay("sender0: Hand(weight=1)", "check: " + check);
-        var failure = replayed.checks().getFirst().found().orElse("nothing");
+        var failure = replayed.checkResults().getFirst().failureMessage().orElse("nothing");
         assertTrue(failure.startsWith(found), failure);
         assertFalse(replayed.passed());
-        assertTrue(replayed.problems().getFirst().startsWith("parcels.scenario:7: check: "));
+        assertTrue(replayed.failureMessages().getFirst().startsWith("parcels.scenario:7: check: "));
     }
 
     @ParameterizedTest
@@ -135,7 +137,7 @@ class ReplayTest {
                     """)
     void anAssertionThatIsTruePasses(String check) {
         var replayed = Parcels.replay("sender0: Hand(weight=1)", "check: " + check);
-        assertEquals(List.of(), replayed.problems());
+        assertEquals(List.of(), replayed.failureMessages());
     }
 
     private static final String[] OVERWEIGHT_STEPS = {
@@ -150,17 +152,19 @@ class ReplayTest {
         var undeclared = Parcels.replay(OVERWEIGHT_STEPS);
         assertEquals(
                 List.of("NotTooHeavy"),
-                undeclared.broken().stream().map(ReplayResult.Broken::claim).toList());
+                undeclared.unexpectedViolations().stream()
+                        .map(ReplayResult.UnexpectedViolation::claimName)
+                        .toList());
         assertTrue(
                 undeclared
-                        .problems()
+                        .failureMessages()
                         .getFirst()
                         .startsWith("parcels.scenario:9: claim NotTooHeavy"));
 
         var lines = new java.util.ArrayList<>(List.of(OVERWEIGHT_STEPS));
         lines.add("check: violates NotTooHeavy");
         lines.add("check: reaches Full");
-        assertEquals(List.of(), Parcels.replay(lines.toArray(String[]::new)).problems());
+        assertEquals(List.of(), Parcels.replay(lines.toArray(String[]::new)).failureMessages());
     }
 
     @Test
@@ -184,20 +188,20 @@ class ReplayTest {
         var withStartLine = Scenario.parse("p", text);
         var model = Model.of(Parcels.class);
         var trace =
-                new ScenarioReplayer(withStartLine.instance(model, Map.of()))
-                        .follow(withStartLine)
+                new ScenarioReplayer(withStartLine.instantiate(model, Map.of()))
+                        .replay(withStartLine)
                         .trace();
         assertTrue(trace.orElseThrow().initial().toString().contains("eager=false"));
 
         var withoutStartLine = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
         var stop =
-                new ScenarioReplayer(withoutStartLine.instance(model, Map.of()))
-                        .follow(withoutStartLine)
-                        .stop()
+                new ScenarioReplayer(withoutStartLine.instantiate(model, Map.of()))
+                        .replay(withoutStartLine)
+                        .earlyStop()
                         .orElseThrow();
-        assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.why());
+        assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.reason());
         assertEquals(
                 List.of("start: sender0.eager == true", "start: sender0.eager == false"),
-                stop.instead());
+                stop.suggestedLines());
     }
 }

@@ -135,7 +135,7 @@ class ScenarioPropertiesTest {
                     var text = new Generator(new Random(seed)).scenario();
                     var scenario = Scenario.parse("file", text);
 
-                    assertEquals(text, scenario.text());
+                    assertEquals(text, scenario.toText());
                     assertEquals(scenario, Scenario.parse("file", text.replace("\n", " \r\n")));
                 });
     }
@@ -158,10 +158,14 @@ class ScenarioPropertiesTest {
                             }
                             var text = damaged.toString();
                             try {
-                                assertFalse(Scenario.parse("file", text).model().isBlank(), text);
+                                assertFalse(
+                                        Scenario.parse("file", text).modelName().isBlank(), text);
                                 return false;
-                            } catch (ScenarioException e) {
-                                assertTrue(e.line() >= 1 && e.line() <= text.lines().count(), text);
+                            } catch (ScenarioSyntaxException e) {
+                                assertTrue(
+                                        e.lineNumber() >= 1
+                                                && e.lineNumber() <= text.lines().count(),
+                                        text);
                                 return true;
                             }
                         });
@@ -173,12 +177,15 @@ class ScenarioPropertiesTest {
     void valuesNestedDeeperThanLimitAreRejected(String open, String close) {
         var deepest =
                 HEAD + "\ncheck: host0.a == " + open.repeat(255) + 1 + close.repeat(255) + "\n";
-        assertEquals(deepest, Scenario.parse("file", deepest).text());
+        assertEquals(deepest, Scenario.parse("file", deepest).toText());
         for (int depth : List.of(256, 100_000)) {
             var text = HEAD + "check: host0.a == " + open.repeat(depth) + 1 + close.repeat(depth);
-            var error = assertThrows(ScenarioException.class, () -> Scenario.parse("file", text));
-            assertEquals(4, error.line());
-            assertTrue(error.rule().contains("nested deeper than the limit of 255"), error.rule());
+            var error =
+                    assertThrows(ScenarioSyntaxException.class, () -> Scenario.parse("file", text));
+            assertEquals(4, error.lineNumber());
+            assertTrue(
+                    error.problem().contains("nested deeper than the limit of 255"),
+                    error.problem());
         }
     }
 
@@ -188,18 +195,18 @@ class ScenarioPropertiesTest {
     void veryLongInputParsesWithoutStackOverflowOrTimeout(String repeated) {
         var start = repeated.equals("\n") ? "note: a" : "check: host0.a == a";
         var text = HEAD + start + repeated.repeat(100_000) + (repeated.equals("\n") ? " b" : "");
-        assertTrue(Scenario.parse("file", text).text().length() > 100_000);
+        assertTrue(Scenario.parse("file", text).toText().length() > 100_000);
     }
 
     @Test
     void descriptionIsParsedCompletelyWhenTitleIsIndented() {
-        assertEquals("Story", Scenario.parse("file", "   Title\nStory\nmodel: lock").story());
+        assertEquals("Story", Scenario.parse("file", "   Title\nStory\nmodel: lock").description());
     }
 
     @Test
     void anErrorQuotesOnlyTheStartOfALongLine() {
         var text = HEAD + "host0: Grant " + "?".repeat(100_000);
-        var error = assertThrows(ScenarioException.class, () -> Scenario.parse("file", text));
+        var error = assertThrows(ScenarioSyntaxException.class, () -> Scenario.parse("file", text));
         assertTrue(error.getMessage().length() < 500);
     }
 }

@@ -46,26 +46,26 @@ class ScenarioTest {
     @Test
     void scenarioSurvivesParseAndFormat() {
         var scenario = Scenario.parse("a.scenario", TEXT);
-        assertEquals(TEXT, scenario.text());
-        assertEquals(scenario, Scenario.parse("a.scenario", scenario.text()));
+        assertEquals(TEXT, scenario.toText());
+        assertEquals(scenario, Scenario.parse("a.scenario", scenario.toText()));
     }
 
     @Test
     void parserReadsHeaderFields() {
         var scenario = Scenario.parse("a.scenario", TEXT);
         assertEquals("A title", scenario.title());
-        assertTrue(scenario.story().endsWith("And a second paragraph."));
-        assertEquals("parcels", scenario.model());
-        assertEquals("{weights=1,2, senders=1}", scenario.settings().toString());
+        assertTrue(scenario.description().endsWith("And a second paragraph."));
+        assertEquals("parcels", scenario.modelName());
+        assertEquals("{weights=1,2, senders=1}", scenario.boundSettings().toString());
         assertEquals(Optional.of(Network.ORDERED_LOSSY), scenario.network());
     }
 
     @Test
     void parsedLinesKeepTheirLineNumbers() {
         var lines = Scenario.parse("a.scenario", TEXT).lines();
-        assertEquals(12, lines.getFirst().number());
+        assertEquals(12, lines.getFirst().lineNumber());
         assertEquals("check: violates NotTooHeavy", lines.getLast().toString());
-        assertEquals(23, lines.getLast().number());
+        assertEquals(23, lines.getLast().lineNumber());
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class ScenarioTest {
                 "note: Whatever: it <- says [here",
             })
     void eachKindOfLineSurvivesParseAndFormat(String line) {
-        assertEquals(line, Line.parse(line).toString());
+        assertEquals(line, ScenarioLine.parse(line).toString());
     }
 
     /// A line may be written as a trace prints it, or in a shorter form.
@@ -106,7 +106,7 @@ class ScenarioTest {
                     check: host0.x==1 and host0.y!= 2  | check: host0.x == 1 and host0.y != 2
                     """)
     void parserNormalizesSpacesAndBrackets(String typed, String written) {
-        assertEquals(written, Line.parse(typed).toString());
+        assertEquals(written, ScenarioLine.parse(typed).toString());
     }
 
     @ParameterizedTest
@@ -128,10 +128,11 @@ class ScenarioTest {
     void malformedLineIsReportedWithCauseAndLineNumber(String line, String rule) {
         var text = "T\n\nmodel: m\n\n# x\n" + line + "\n";
         var thrown =
-                assertThrows(ScenarioException.class, () -> Scenario.parse("f.scenario", text));
-        assertEquals("f.scenario", thrown.file());
-        assertEquals(6, thrown.line());
-        assertTrue(thrown.rule().startsWith(rule), thrown::getMessage);
+                assertThrows(
+                        ScenarioSyntaxException.class, () -> Scenario.parse("f.scenario", text));
+        assertEquals("f.scenario", thrown.fileName());
+        assertEquals(6, thrown.lineNumber());
+        assertTrue(thrown.problem().startsWith(rule), thrown::getMessage);
     }
 
     @ParameterizedTest
@@ -148,8 +149,8 @@ class ScenarioTest {
     void malformedHeaderIsReportedWithCause(String text, String rule) {
         var thrown =
                 assertThrows(
-                        ScenarioException.class,
+                        ScenarioSyntaxException.class,
                         () -> Scenario.parse("f", text.replace("\\n", "\n")));
-        assertTrue(thrown.rule().startsWith(rule), thrown::getMessage);
+        assertTrue(thrown.problem().startsWith(rule), thrown::getMessage);
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
@@ -57,18 +57,18 @@ class ScenarioWriterTest {
 
     private static void assertRoundTrip(Instance instance, long seed) {
         var trace = walk(instance, seed);
-        var written = Scenario.of("Walk " + seed, "", "random:protocol", instance, trace);
-        var read = Scenario.parse(written.name(), written.text());
+        var written = Scenario.fromTrace("Walk " + seed, "", "random:protocol", instance, trace);
+        var read = Scenario.parse(written.fileName(), written.toText());
         assertEquals(written, read);
-        var replayed = new ScenarioReplayer(instance).follow(read);
-        assertEquals(List.of(), replayed.stop().stream().toList());
+        var replayed = new ScenarioReplayer(instance).replay(read);
+        assertEquals(List.of(), replayed.earlyStop().stream().toList());
         assertEquals(trace, replayed.trace().orElseThrow());
     }
 
     private static Trace walk(Instance instance, long seed) {
         var random = new SplittableRandom(seed);
-        var stepper = new Stepper(instance);
-        var starts = stepper.initial();
+        var stepper = new SuccessorGenerator(instance);
+        var starts = stepper.initialStates();
         var trace = new Trace(starts.get(random.nextInt(starts.size())), List.of());
         for (int i = 0; i < STEPS; i++) {
             var successors = stepper.successors(trace.last());
@@ -83,10 +83,11 @@ class ScenarioWriterTest {
     @Test
     void writtenScenarioListsDefaultBoundsOnlyForModelVariants() {
         var instance = Parcels.within("senders=1", "weights=3,4");
-        var trace = new Trace(new Stepper(instance).initial().getFirst(), List.of());
-        var written = Scenario.of("T", "S", "parcels", instance, trace);
-        assertEquals("{senders=1, weights=3,4}", written.settings().toString());
-        var bug = Scenario.of("T", "S", "parcels:bug", instance, trace);
-        assertEquals("{senders=1, weights=3,4, undecided=false}", bug.settings().toString());
+        var trace =
+                new Trace(new SuccessorGenerator(instance).initialStates().getFirst(), List.of());
+        var written = Scenario.fromTrace("T", "S", "parcels", instance, trace);
+        assertEquals("{senders=1, weights=3,4}", written.boundSettings().toString());
+        var bug = Scenario.fromTrace("T", "S", "parcels:bug", instance, trace);
+        assertEquals("{senders=1, weights=3,4, undecided=false}", bug.boundSettings().toString());
     }
 }

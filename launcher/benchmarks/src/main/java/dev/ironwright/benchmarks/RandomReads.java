@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public final class RandomReads {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
-    private static final int BATCH = 1 << 20;
+    private static final int READS_PER_BATCH = 1 << 20;
 
     private RandomReads() {}
 
@@ -22,23 +22,25 @@ public final class RandomReads {
     /// @param args the table's length in 8-byte words, which must be a power of two, and the
     /// number of threads
     public static void main(String[] args) throws InterruptedException, ExecutionException {
-        measure(new long[Integer.parseInt(args[0])], Integer.parseInt(args[1]), System.out);
+        measureThroughput(
+                new long[Integer.parseInt(args[0])], Integer.parseInt(args[1]), System.out);
     }
 
-    private static void measure(long[] table, int threads, PrintStream out)
+    private static void measureThroughput(long[] table, int threadCount, PrintStream out)
             throws InterruptedException, ExecutionException {
         for (int i = 0; i < table.length; i++) {
             table[i] = i;
         }
-        try (var pool = Executors.newFixedThreadPool(threads)) {
-            double sum = 0;
-            var tasks =
-                    IntStream.range(0, threads)
-                            .mapToObj(t -> pool.submit(() -> readsPerSecond(table, t)));
-            for (var task : tasks.toList()) {
-                sum += task.get();
+        try (var pool = Executors.newFixedThreadPool(threadCount)) {
+            double totalReadsPerSecond = 0;
+            var readerTasks =
+                    IntStream.range(0, threadCount)
+                            .mapToObj(threadIndex ->
+                                    pool.submit(() -> readsPerSecond(table, threadIndex)));
+            for (var task : readerTasks.toList()) {
+                totalReadsPerSecond += task.get();
             }
-            out.println(Math.round(sum));
+            out.println(Math.round(totalReadsPerSecond));
         }
     }
 
@@ -46,27 +48,27 @@ public final class RandomReads {
     /// warm-up.
     private static double readsPerSecond(long[] table, int seed) {
         long randomState = new SplittableRandom(seed).nextLong();
-        long end = System.nanoTime() + NANOS_PER_SECOND;
-        while (System.nanoTime() < end) {
-            randomState = read(table, randomState);
+        long warmUpEndNanos = System.nanoTime() + NANOS_PER_SECOND;
+        while (System.nanoTime() < warmUpEndNanos) {
+            randomState = readBatch(table, randomState);
         }
         long startNanos = System.nanoTime();
-        long reads = 0;
+        long readCount = 0;
         while (System.nanoTime() - startNanos < 2 * NANOS_PER_SECOND) {
-            randomState = read(table, randomState);
-            reads += BATCH;
+            randomState = readBatch(table, randomState);
+            readCount += READS_PER_BATCH;
         }
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        return randomState == 0 ? 0 : reads / seconds;
+        double elapsedSeconds = (System.nanoTime() - startNanos) / 1e9;
+        return randomState == 0 ? 0 : readCount / elapsedSeconds;
     }
 
-    private static long read(long[] table, long seed) {
-        int mask = table.length - 1;
+    private static long readBatch(long[] table, long seed) {
+        int indexMask = table.length - 1;
         long randomState = seed;
         long checksum = 0;
-        for (int i = 0; i < BATCH; i++) {
+        for (int i = 0; i < READS_PER_BATCH; i++) {
             randomState = randomState * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;
-            checksum += table[(int) (randomState >>> 33) & mask];
+            checksum += table[(int) (randomState >>> 33) & indexMask];
         }
         return randomState + (checksum & 1);
     }

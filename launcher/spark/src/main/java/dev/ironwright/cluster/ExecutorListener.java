@@ -13,25 +13,29 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// later misses executors. A process has one context at a time, so the list is static.
 public final class ExecutorListener extends SparkListener {
 
-    private static final List<Executor> REGISTERED = new CopyOnWriteArrayList<>();
+    private static final List<SparkExecutor> REGISTERED_EXECUTORS = new CopyOnWriteArrayList<>();
 
     public ExecutorListener() {
-        REGISTERED.clear();
+        REGISTERED_EXECUTORS.clear();
     }
 
     /// Returns the live executors in order of registration.
-    static List<Executor> executors() {
-        return List.copyOf(REGISTERED);
+    static List<SparkExecutor> liveExecutors() {
+        return List.copyOf(REGISTERED_EXECUTORS);
     }
 
     @Override
     public void onExecutorAdded(SparkListenerExecutorAdded event) {
-        var info = event.executorInfo();
-        REGISTERED.add(new Executor(event.executorId(), info.executorHost(), info.totalCores()));
+        var executorInfo = event.executorInfo();
+        REGISTERED_EXECUTORS.add(
+                new SparkExecutor(
+                        event.executorId(),
+                        executorInfo.executorHost(),
+                        executorInfo.totalCores()));
     }
 
     @Override
     public void onExecutorRemoved(SparkListenerExecutorRemoved event) {
-        REGISTERED.removeIf(executor -> executor.id().equals(event.executorId()));
+        REGISTERED_EXECUTORS.removeIf(executor -> executor.id().equals(event.executorId()));
     }
 }

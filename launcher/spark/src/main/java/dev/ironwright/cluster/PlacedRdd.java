@@ -9,7 +9,8 @@ import scala.collection.Iterator;
 import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
-/// An RDD with the content of its parent, whose tasks prefer the executors of a [Placement].
+/// An RDD with the content of its parent, whose tasks prefer the executors of a
+/// [PartitionPlacement].
 ///
 /// Spark reads the preferences whenever it submits a stage, so a retried stage does not wait for
 /// a lost executor.
@@ -17,34 +18,34 @@ final class PlacedRdd<T> extends RDD<T> {
 
     private static final long serialVersionUID = 1;
 
-    private final RDD<T> parent;
+    private final RDD<T> parentRdd;
 
     /// Used only on the driver.
-    private final transient Placement placement;
+    private final transient PartitionPlacement placement;
 
-    private PlacedRdd(JavaRDD<T> parent, Placement placement) {
-        super(parent.rdd(), parent.classTag());
-        this.parent = parent.rdd();
+    private PlacedRdd(JavaRDD<T> parentRdd, PartitionPlacement placement) {
+        super(parentRdd.rdd(), parentRdd.classTag());
+        this.parentRdd = parentRdd.rdd();
         this.placement = placement;
     }
 
-    static <T> JavaRDD<T> of(JavaRDD<T> parent, Placement placement) {
-        return new PlacedRdd<>(parent, placement).toJavaRDD();
+    static <T> JavaRDD<T> of(JavaRDD<T> parentRdd, PartitionPlacement placement) {
+        return new PlacedRdd<>(parentRdd, placement).toJavaRDD();
     }
 
     @Override
     public Partition[] getPartitions() {
-        return parent.partitions();
+        return parentRdd.partitions();
     }
 
     @Override
     public Iterator<T> compute(Partition partition, TaskContext context) {
-        return parent.iterator(partition, context);
+        return parentRdd.iterator(partition, context);
     }
 
     @Override
     public Seq<String> getPreferredLocations(Partition partition) {
-        var locations = placement.owner(partition.index()).map(Executor::location);
+        var locations = placement.ownerOf(partition.index()).map(SparkExecutor::taskLocation);
         return CollectionConverters.asScala(locations.stream().toList()).toList();
     }
 }

@@ -3,7 +3,7 @@ package dev.ironwright.cluster;
 import dev.ironwright.explorer.cluster.ValueCoding;
 import dev.ironwright.explorer.internal.distributed.ClusterMember;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.loader.PortableInstance;
 
 import org.apache.spark.util.SerializableConfiguration;
@@ -15,35 +15,41 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The description of a search that Spark broadcasts to its executors, each of which builds its
 /// own transition tables from it.
 ///
-/// @param id a unique id for the search
-/// @param hadoop the driver's Hadoop configuration, which executors may lack
-record SharedSearch(String id, PortableInstance protocol, SerializableConfiguration hadoop)
+/// @param searchId a unique id for the search
+/// @param hadoopConfiguration the driver's Hadoop configuration, which executors may lack
+record SharedSearch(
+        String searchId,
+        PortableInstance portableInstance,
+        SerializableConfiguration hadoopConfiguration)
         implements Serializable {
 
     /// This process's worker for each search, by search id.
-    private static final Map<String, LocalWorker> WORKERS = new ConcurrentHashMap<>();
+    private static final Map<String, LocalWorker> WORKERS_BY_SEARCH_ID = new ConcurrentHashMap<>();
 
     /// One executor's search worker, and the serializer for its results.
-    record LocalWorker(ClusterMember member, ValueCoding coding) {}
+    record LocalWorker(ClusterMember clusterMember, ValueCoding valueCodec) {}
 
     /// Returns this process's worker, creating it on first use and discarding those of earlier
     /// searches.
     LocalWorker localWorker() {
-        var cachedWorker = WORKERS.get(id);
+        var cachedWorker = WORKERS_BY_SEARCH_ID.get(searchId);
         if (cachedWorker != null) {
             return cachedWorker;
         }
         synchronized (SharedSearch.class) {
-            WORKERS.keySet().removeIf(each -> !each.equals(id));
-            return WORKERS.computeIfAbsent(id, _ -> createWorker());
+            WORKERS_BY_SEARCH_ID
+                    .keySet()
+                    .removeIf(cachedSearchId -> !cachedSearchId.equals(searchId));
+            return WORKERS_BY_SEARCH_ID.computeIfAbsent(searchId, _ -> createWorker());
         }
     }
 
     private LocalWorker createWorker() {
-        SparkProvider.use(hadoop.value());
-        var instance = protocol.instance();
-        var tables = new Tables(instance);
+        SparkProvider.useHadoopConfiguration(hadoopConfiguration.value());
+        var instance = portableInstance.instance();
+        var transitionTables = new Tables(instance);
         return new LocalWorker(
-                new ClusterMember(tables, new Claims(tables)), new ValueCoding(instance.model()));
+                new ClusterMember(transitionTables, new ClaimMonitor(transitionTables)),
+                new ValueCoding(instance.model()));
     }
 }

@@ -38,147 +38,169 @@ import java.util.stream.IntStream;
 ///
 /// Each breadth-first level is a job with two stages: expanding the partitions, and merging the
 /// successors into the next level. Both stages of a partition run on the executor that
-/// [Placement] assigns to it. Spark retries lost tasks.
+/// [PartitionPlacement] assigns to it. Spark retries lost tasks.
 final class SparkCluster implements Cluster {
 
     private static final int PARTITIONS_PER_CORE = 2;
-    private static final Duration WARN_AFTER = Duration.ofSeconds(15);
+    private static final Duration EXECUTOR_WAIT_WARNING_DELAY = Duration.ofSeconds(15);
     private static final Logger LOG = LoggerFactory.getLogger(SparkCluster.class);
 
     private final ClusterOptions options;
-    private final JavaSparkContext spark;
-    private final Registration registration;
-    private final Broadcast<SharedSearch> search;
-    private final ValueCoding coding;
-    private final Stopwatch clock;
-    private @Nullable Placement placement;
-    private boolean warned;
+    private final JavaSparkContext sparkContext;
+    private final ExecutorRegistration executorRegistration;
+    private final Broadcast<SharedSearch> searchBroadcast;
+    private final ValueCoding valueCodec;
+    private final Stopwatch stopwatch;
+    private @Nullable PartitionPlacement placement;
+    private boolean hasWarnedOfNoExecutors;
 
     /// A partition's serialized [Merged], and the executor that merged it.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Result(int partition, String executor, byte[] merged) implements Serializable {}
+    private record MergeResult(int partitionIndex, String executorId, byte[] serializedMerge)
+            implements Serializable {}
 
     /// @param userSettings the user's Spark settings
     SparkCluster(ClusterOptions options, Instance instance, SparkConf userSettings) {
         this.options = options;
-        var settings = SparkSettings.of(userSettings, options.master(), instance.model().name());
-        registration = new Registration(settings);
-        spark = new JavaSparkContext(settings);
-        clock = Stopwatch.createStarted();
-        coding = new ValueCoding(instance.model());
-        search =
-                spark.broadcast(
+        var settings =
+                SparkSettings.withSearchDefaults(
+                        userSettings, options.masterAddress(), instance.model().name());
+        executorRegistration = new ExecutorRegistration(settings);
+        sparkContext = new JavaSparkContext(settings);
+        stopwatch = Stopwatch.createStarted();
+        valueCodec = new ValueCoding(instance.model());
+        searchBroadcast =
+                sparkContext.broadcast(
                         new SharedSearch(
                                 UUID.randomUUID().toString(),
                                 PortableInstance.of(instance),
-                                new SerializableConfiguration(spark.hadoopConfiguration())));
+                                new SerializableConfiguration(sparkContext.hadoopConfiguration())));
     }
 
     @Override
     public boolean isReady() {
-        if (spark.sc().isStopped()) {
+        if (sparkContext.sc().isStopped()) {
             throw new UncheckedIOException(
                     new IOException(
                             "Spark stopped the application before its executors started. Check"
                                     + " the address and the logs of the master "
-                                    + spark.master()));
+                                    + sparkContext.master()));
         }
-        var executors = ExecutorListener.executors();
-        if (executors.isEmpty() && !warned && clock.elapsed().compareTo(WARN_AFTER) > 0) {
-            warned = true;
+        var executors = ExecutorListener.liveExecutors();
+        if (executors.isEmpty()
+                && !hasWarnedOfNoExecutors
+                && stopwatch.elapsed().compareTo(EXECUTOR_WAIT_WARNING_DELAY) > 0) {
+            hasWarnedOfNoExecutors = true;
             LOG.warn(
                     "Waiting for executors. Check that {} has workers with free cores and memory.",
-                    spark.master());
+                    sparkContext.master());
         }
-        return registration.isComplete(executors, clock.elapsed());
+        return executorRegistration.isComplete(executors, stopwatch.elapsed());
     }
 
     @Override
     public int workers() {
-        return Math.max(1, Registration.cores(ExecutorListener.executors()));
+        return Math.max(1, ExecutorRegistration.totalCoreCount(ExecutorListener.liveExecutors()));
     }
 
     @Override
     public int partitions() {
-        int cores = spark.getConf().getInt("spark.default.parallelism", workers());
-        return options.partitions().orElse(PARTITIONS_PER_CORE * cores);
+        int coreCount = sparkContext.getConf().getInt("spark.default.parallelism", workers());
+        return options.partitionCount().orElse(PARTITIONS_PER_CORE * coreCount);
     }
 
     /// Returns how often a partition has moved to another executor.
-    int moves() {
-        return placement == null ? 0 : placement.moves();
+    int partitionMoveCount() {
+        return placement == null ? 0 : placement.partitionMoveCount();
     }
 
-    private Placement placement(int partitions) {
+    private PartitionPlacement getOrCreatePlacement(int partitionCount) {
         if (placement == null) {
             placement =
-                    new Placement(
-                            partitions, spark.isLocal() ? List::of : ExecutorListener::executors);
+                    new PartitionPlacement(
+                            partitionCount,
+                            sparkContext.isLocal() ? List::of : ExecutorListener::liveExecutors);
         }
         return placement;
     }
 
     @Override
     public CompletableFuture<List<Merged>> run(LevelTask task) {
-        var sharedSearch = search;
-        int partitions = task.partitions();
-        var owners = placement(partitions);
-        var indices =
-                spark.parallelize(IntStream.range(0, partitions).boxed().toList(), partitions);
-        var successors =
-                PlacedRdd.of(indices, owners)
-                        .flatMapToPair(partition -> expand(sharedSearch.value(), task, partition))
-                        .partitionBy(new HashPartitioner(partitions))
+        var broadcastHandle = searchBroadcast;
+        int partitionCount = task.partitions();
+        var partitionPlacement = getOrCreatePlacement(partitionCount);
+        var partitionIndices =
+                sparkContext.parallelize(
+                        IntStream.range(0, partitionCount).boxed().toList(), partitionCount);
+        var successorRdd =
+                PlacedRdd.of(partitionIndices, partitionPlacement)
+                        .flatMapToPair(partitionIndex ->
+                                expandPartition(broadcastHandle.value(), task, partitionIndex))
+                        .partitionBy(new HashPartitioner(partitionCount))
                         .values();
-        var job =
-                PlacedRdd.of(successors, owners)
+        var mergeJob =
+                PlacedRdd.of(successorRdd, partitionPlacement)
                         .mapPartitionsWithIndex(
-                                (partition, found) ->
-                                        merge(sharedSearch.value(), task, partition, found),
+                                (partitionIndex, discoveredStates) ->
+                                        mergePartition(
+                                                broadcastHandle.value(),
+                                                task,
+                                                partitionIndex,
+                                                discoveredStates),
                                 true)
                         .collectAsync();
-        var future =
+        var mergeFuture =
                 CompletableFuture.supplyAsync(() -> {
                     try {
-                        var results = job.get();
-                        results.forEach(each -> owners.mergedOn(each.partition, each.executor));
-                        return results.stream()
-                                .map(each -> coding.read(each.merged, Merged.class))
+                        var mergeResults = mergeJob.get();
+                        mergeResults.forEach(mergeResult ->
+                                partitionPlacement.recordMergeExecutor(
+                                        mergeResult.partitionIndex, mergeResult.executorId));
+                        return mergeResults.stream()
+                                .map(mergeResult ->
+                                        valueCodec.deserialize(
+                                                mergeResult.serializedMerge, Merged.class))
                                 .toList();
                     } catch (Exception e) {
                         throw new IllegalStateException(e);
                     }
                 });
         var _ =
-                future.whenComplete((_, _) -> {
-                    if (future.isCancelled()) {
-                        job.cancel(true);
+                mergeFuture.whenComplete((_, _) -> {
+                    if (mergeFuture.isCancelled()) {
+                        mergeJob.cancel(true);
                     }
                 });
-        return future;
+        return mergeFuture;
     }
 
-    private static Iterator<Tuple2<Integer, PartitionData>> expand(
-            SharedSearch search, LevelTask task, int partition) {
+    private static Iterator<Tuple2<Integer, PartitionData>> expandPartition(
+            SharedSearch sharedSearch, LevelTask task, int partitionIndex) {
         return Iterators.transform(
-                search.localWorker().member().expand(task, partition),
-                data -> new Tuple2<>(data.to(), data));
+                sharedSearch.localWorker().clusterMember().expandPartition(task, partitionIndex),
+                partitionData -> new Tuple2<>(partitionData.targetPartition(), partitionData));
     }
 
-    private static Iterator<Result> merge(
-            SharedSearch search,
+    private static Iterator<MergeResult> mergePartition(
+            SharedSearch sharedSearch,
             LevelTask task,
-            int partition,
+            int partitionIndex,
             Iterator<PartitionData> discoveredStates) {
-        var worker = search.localWorker();
-        var mergedData =
-                worker.coding().write(worker.member().merge(task, partition, discoveredStates));
-        return List.of(new Result(partition, SparkEnv.get().executorId(), mergedData)).iterator();
+        var worker = sharedSearch.localWorker();
+        var serializedMerge =
+                worker.valueCodec()
+                        .serialize(
+                                worker.clusterMember()
+                                        .mergePartition(task, partitionIndex, discoveredStates));
+        return List.of(
+                        new MergeResult(
+                                partitionIndex, SparkEnv.get().executorId(), serializedMerge))
+                .iterator();
     }
 
     @Override
     public void close() {
-        LOG.info("Partitions moved between executors {} times.", moves());
-        spark.close();
+        LOG.info("Partitions moved between executors {} times.", partitionMoveCount());
+        sparkContext.close();
     }
 }

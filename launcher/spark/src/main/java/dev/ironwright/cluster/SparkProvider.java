@@ -17,7 +17,7 @@ import java.nio.file.Path;
 /// Provides the Apache Spark back end for distributed search, and Hadoop's file systems.
 public final class SparkProvider implements ClusterProvider {
 
-    private static @Nullable Configuration hadoop;
+    private static @Nullable Configuration cachedHadoopConfiguration;
 
     @Override
     public Cluster connect(ClusterOptions options, Instance instance) {
@@ -25,9 +25,9 @@ public final class SparkProvider implements ClusterProvider {
     }
 
     @Override
-    public Path path(String url) {
+    public Path resolveUrl(String url) {
         try {
-            return new HadoopProvider(hadoopConfiguration()).path(url);
+            return new HadoopProvider(hadoopConfiguration()).pathOfUrl(url);
         } catch (IOException | RuntimeException e) {
             // Hadoop reports unknown hosts and missing connector classes as unchecked exceptions.
             throw new CheckpointException(
@@ -39,20 +39,20 @@ public final class SparkProvider implements ClusterProvider {
     }
 
     /// Makes this process use the Hadoop configuration of the driver's Spark context.
-    static synchronized void use(Configuration configuration) {
-        hadoop = configuration;
+    static synchronized void useHadoopConfiguration(Configuration configuration) {
+        cachedHadoopConfiguration = configuration;
     }
 
     /// Returns the Hadoop configuration. The driver reads a checkpoint before it has a Spark
     /// context, so this method applies the `spark.hadoop.*` settings itself.
     private static synchronized Configuration hadoopConfiguration() {
-        if (hadoop == null) {
+        if (cachedHadoopConfiguration == null) {
             var configuration = new Configuration();
             for (var setting : new SparkConf().getAllWithPrefix("spark.hadoop.")) {
                 configuration.set(setting._1(), setting._2());
             }
-            hadoop = configuration;
+            cachedHadoopConfiguration = configuration;
         }
-        return hadoop;
+        return cachedHadoopConfiguration;
     }
 }

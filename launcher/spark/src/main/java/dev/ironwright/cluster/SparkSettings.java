@@ -6,16 +6,17 @@ import org.apache.spark.api.java.JavaSparkContext;
 /// Completes the user's Spark settings for a search.
 final class SparkSettings {
 
-    private static final String LISTENERS = "spark.extraListeners";
+    private static final String EXTRA_LISTENERS_KEY = "spark.extraListeners";
 
     private SparkSettings() {}
 
-    static SparkConf of(SparkConf userSettings, String master, String model) {
+    static SparkConf withSearchDefaults(
+            SparkConf userSettings, String masterUrl, String modelName) {
         var settings =
                 userSettings
                         .clone()
-                        .setAppName("Ironwright " + model)
-                        .setIfMissing("spark.master", master)
+                        .setAppName("Ironwright " + modelName)
+                        .setIfMissing("spark.master", masterUrl)
                         .setIfMissing("spark.ui.enabled", "false")
                         .setIfMissing("spark.ui.showConsoleProgress", "false")
                         // An idle executor still holds visited states.
@@ -25,8 +26,11 @@ final class SparkSettings {
                         .setIfMissing("spark.locality.wait.process", "30s")
                         .setIfMissing("spark.locality.wait.node", "0")
                         .setIfMissing("spark.locality.wait.rack", "0");
-        var existingListeners = settings.contains(LISTENERS) ? settings.get(LISTENERS) + "," : "";
-        settings.set(LISTENERS, existingListeners + ExecutorListener.class.getName());
+        var existingListeners =
+                settings.contains(EXTRA_LISTENERS_KEY)
+                        ? settings.get(EXTRA_LISTENERS_KEY) + ","
+                        : "";
+        settings.set(EXTRA_LISTENERS_KEY, existingListeners + ExecutorListener.class.getName());
         var effectiveMaster = settings.get("spark.master");
         if (effectiveMaster.startsWith("local")) {
             // All processes run on this machine, so they can share its class path.

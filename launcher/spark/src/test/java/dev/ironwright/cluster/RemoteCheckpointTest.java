@@ -9,7 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.explorer.cluster.Locations;
+import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.launcher.Main;
 
 import org.junit.jupiter.api.Test;
@@ -75,10 +75,12 @@ class RemoteCheckpointTest {
 
     @Test
     void remoteCheckpointInUseCannotBeDiscarded() {
-        var remote = Locations.path(MockFileSystem.url(folder.resolve("a/b")));
+        var remote = CheckpointLocations.toPath(MockFileSystem.url(folder.resolve("a/b")));
         try (var _ = CheckpointFolder.create(remote)) {
             var error =
-                    assertThrows(CheckpointException.class, () -> CheckpointFolder.discard(remote));
+                    assertThrows(
+                            CheckpointException.class,
+                            () -> CheckpointFolder.deleteCheckpoint(remote));
             assertTrue(
                     error.getMessage().contains("delete " + remote + "/in-use"),
                     error.getMessage());
@@ -105,6 +107,6 @@ class RemoteCheckpointTest {
         "run:1, false"
     })
     void locationIsUrlOnlyIfItStartsWithAScheme(String location, boolean isUrl) {
-        assertEquals(isUrl, Locations.isUrl(location));
+        assertEquals(isUrl, CheckpointLocations.isUrl(location));
     }
 }

@@ -9,8 +9,8 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.explorer.cluster.ClusterOptions;
-import dev.ironwright.explorer.cluster.Locations;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
@@ -49,7 +49,11 @@ final class Searches {
 
     static Plan saved(String location, Checkpoints.Origin origin) {
         var checkpoints =
-                new Checkpoints(Locations.path(location), Duration.ofMinutes(5), origin, List.of());
+                new Checkpoints(
+                        CheckpointLocations.toPath(location),
+                        Duration.ofMinutes(5),
+                        origin,
+                        List.of());
         return PLAN.withStorage(PLAN.storage().withCheckpoints(checkpoints));
     }
 

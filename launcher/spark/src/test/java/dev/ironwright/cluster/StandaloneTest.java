@@ -41,7 +41,7 @@ class StandaloneTest {
         var workerAdded = new AtomicBoolean();
         return progress -> {
             if (progress instanceof Progress.Snapshot now
-                    && ExecutorListener.executors().size() == executors
+                    && ExecutorListener.liveExecutors().size() == executors
                     && !workerAdded.getAndSet(true)) {
                 assertEquals(0, now.census().distinct(), "the search must wait");
                 spark.addWorker(cores);
@@ -79,7 +79,7 @@ class StandaloneTest {
                         Searches.checkCommit(cluster, plan, addWorker(spark, 1, 2)));
                 assertEquals(5, cluster.workers());
                 assertEquals(10, cluster.partitions());
-                assertEquals(0, cluster.moves());
+                assertEquals(0, cluster.partitionMoveCount());
             }
         }
     }

@@ -24,38 +24,40 @@ import java.util.stream.Stream;
 public final class Build {
 
     /// The exit codes for a failed Maven build and for an I/O error.
-    private static final int FAILED = 1;
+    private static final int EXIT_BUILD_FAILED = 1;
 
-    private static final int IO_ERROR = 153;
+    private static final int EXIT_IO_ERROR = 153;
 
-    private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+    private static final boolean IS_WINDOWS =
+            System.getProperty("os.name", "").startsWith("Windows");
 
-    private static final String CHECK_CACHE = "ironwright.aot";
-    private static final String WINDOW_CACHE = "window.aot";
+    private static final String CHECK_AOT_CACHE_FILE = "ironwright.aot";
+    private static final String WINDOW_AOT_CACHE_FILE = "window.aot";
     private static final int TRAINING_TIMEOUT_MINUTES = 3;
 
     /// The model checked in the training run for the ahead-of-time cache.
-    private static final String TRAINING_MODEL =
+    private static final String TRAINING_MODEL_FOLDER =
             "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
-    private static final Pattern MODULE =
+    private static final Pattern MODULE_LINE_PATTERN =
             Pattern.compile("\\[INFO\\] Building Ironwright (?!test )([a-z][^ ]*).*");
-    private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)\\] [^T].*");
-    private static final Pattern ADVICE = Pattern.compile(".*(Help 1|[Rr]e-run|For more).*");
-    private static final int ERRORS_SHOWN = 12;
+    private static final Pattern ERROR_LINE_PATTERN = Pattern.compile("\\[(ERROR|FATAL)\\] [^T].*");
+    private static final Pattern MAVEN_ADVICE_PATTERN =
+            Pattern.compile(".*(Help 1|[Rr]e-run|For more).*");
+    private static final int MAX_ERRORS_SHOWN = 12;
 
-    private final Path root;
-    private final Path target;
-    private final Path app;
-    private final Path stamp;
+    private final Path checkoutRoot;
+    private final Path targetFolder;
+    private final Path appFolder;
+    private final Path buildStampFile;
     private final PrintStream err;
 
-    Build(Path root, PrintStream err) {
-        this.root = root;
+    Build(Path checkoutRoot, PrintStream err) {
+        this.checkoutRoot = checkoutRoot;
         this.err = err;
-        target = root.resolve("launcher/target");
-        app = target.resolve("ironwright");
-        stamp = app.resolve("stamp");
+        targetFolder = checkoutRoot.resolve("launcher/target");
+        appFolder = targetFolder.resolve("ironwright");
+        buildStampFile = appFolder.resolve("stamp");
     }
 
     /// Builds if necessary, and exits with status 0 on success.
@@ -70,40 +72,41 @@ public final class Build {
         try {
             return buildUnderLock();
         } catch (IOException e) {
-            err.println("Ironwright is out of date and cannot build itself in " + target + ":");
+            err.println(
+                    "Ironwright is out of date and cannot build itself in " + targetFolder + ":");
             err.println("  " + e.getClass().getSimpleName() + ": " + e.getMessage());
             err.println("Make this folder writable, or let its owner run ./ironwright once.");
-            return IO_ERROR;
+            return EXIT_IO_ERROR;
         }
     }
 
     /// Builds if necessary while holding a file lock, so that concurrent starts wait for one
     /// build. The OS releases the lock even after a crash.
     private int buildUnderLock() throws IOException, InterruptedException {
-        Files.createDirectories(app);
-        try (var file = open(target.resolve("build.lock"));
-                var lock = file.tryLock()) {
+        Files.createDirectories(appFolder);
+        try (var lockChannel = openForWriting(targetFolder.resolve("build.lock"));
+                var lock = lockChannel.tryLock()) {
             if (lock == null) {
                 err.println("Ironwright is being built by another process; waiting for it.");
-                try (var _ = file.lock()) {
-                    return isStale() ? build() : 0;
+                try (var _ = lockChannel.lock()) {
+                    return isBuildStale() ? build() : 0;
                 }
             }
-            return isStale() ? build() : 0;
+            return isBuildStale() ? build() : 0;
         }
     }
 
-    private static FileChannel open(Path file) throws IOException {
+    private static FileChannel openForWriting(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /// Returns true if a source file or POM is newer than the last build.
-    private boolean isStale() throws IOException {
-        if (!Files.exists(stamp)) {
+    private boolean isBuildStale() throws IOException {
+        if (!Files.exists(buildStampFile)) {
             return true;
         }
-        var buildTime = Files.getLastModifiedTime(stamp);
-        for (var source : sources()) {
+        var buildTime = Files.getLastModifiedTime(buildStampFile);
+        for (var source : sourcePaths()) {
             if (Files.getLastModifiedTime(source).compareTo(buildTime) > 0) {
                 return true;
             }
@@ -113,24 +116,24 @@ public final class Build {
 
     /// Returns each module's POM and everything under its `src/main`. Folders are included,
     /// because their modification times reveal deleted files.
-    private List<Path> sources() throws IOException {
-        var sources = new ArrayList<Path>();
-        for (var module : modules()) {
-            sources.add(module.resolve("pom.xml"));
-            var main = module.resolve("src/main");
-            if (Files.isDirectory(main)) {
-                try (var files = Files.walk(main)) {
-                    files.forEach(sources::add);
+    private List<Path> sourcePaths() throws IOException {
+        var sourcePaths = new ArrayList<Path>();
+        for (var moduleFolder : moduleFolders()) {
+            sourcePaths.add(moduleFolder.resolve("pom.xml"));
+            var mainSourceFolder = moduleFolder.resolve("src/main");
+            if (Files.isDirectory(mainSourceFolder)) {
+                try (var files = Files.walk(mainSourceFolder)) {
+                    files.forEach(sourcePaths::add);
                 }
             }
         }
-        return sources;
+        return sourcePaths;
     }
 
     /// Returns the folders that contain a `pom.xml`, up to two levels below the root.
-    private List<Path> modules() throws IOException {
+    private List<Path> moduleFolders() throws IOException {
         try (var folders =
-                Files.find(root, 2, (path, _) -> Files.exists(path.resolve("pom.xml")))) {
+                Files.find(checkoutRoot, 2, (path, _) -> Files.exists(path.resolve("pom.xml")))) {
             return folders.toList();
         }
     }
@@ -138,29 +141,33 @@ public final class Build {
     private int build() throws IOException, InterruptedException {
         resetFutureTimestamps();
         var startTime = FileTime.from(Instant.now());
-        for (var staleFile : List.of(stamp, app.resolve(CHECK_CACHE), app.resolve(WINDOW_CACHE))) {
+        for (var staleFile :
+                List.of(
+                        buildStampFile,
+                        appFolder.resolve(CHECK_AOT_CACHE_FILE),
+                        appFolder.resolve(WINDOW_AOT_CACHE_FILE))) {
             Files.deleteIfExists(staleFile);
         }
-        clear(app.resolve("lib"));
-        clear(app.resolve("javafx"));
-        clear(app.resolve("maven"));
-        if (!maven("-Pstart", "launcher")) {
-            return FAILED;
+        deleteFolderContents(appFolder.resolve("lib"));
+        deleteFolderContents(appFolder.resolve("javafx"));
+        deleteFolderContents(appFolder.resolve("maven"));
+        if (!runMaven("-Pstart", "launcher")) {
+            return EXIT_BUILD_FAILED;
         }
         // The parent POM of the libraries that `new` copies into projects.
-        var parent = Files.createDirectories(app.resolve("maven")).resolve("pom.xml");
-        Files.copy(root.resolve("pom.xml"), parent);
+        var parentPomCopy = Files.createDirectories(appFolder.resolve("maven")).resolve("pom.xml");
+        Files.copy(checkoutRoot.resolve("pom.xml"), parentPomCopy);
         writeJar();
-        try (var libraries = Files.newDirectoryStream(app.resolve("lib"), "picocli-*.jar")) {
+        try (var libraries = Files.newDirectoryStream(appFolder.resolve("lib"), "picocli-*.jar")) {
             for (var library : libraries) {
-                StackMaps.add(library);
+                StackMapUpgrader.addStackMaps(library);
             }
         }
-        train();
+        createAotCaches();
         // An edit made while Maven ran counts as newer.
-        var newStamp = Files.createFile(app.resolve("stamp.new"));
-        Files.setLastModifiedTime(newStamp, startTime);
-        Files.move(newStamp, stamp, StandardCopyOption.REPLACE_EXISTING);
+        var newStampFile = Files.createFile(appFolder.resolve("stamp.new"));
+        Files.setLastModifiedTime(newStampFile, startTime);
+        Files.move(newStampFile, buildStampFile, StandardCopyOption.REPLACE_EXISTING);
         return 0;
     }
 
@@ -168,17 +175,17 @@ public final class Build {
     /// stale.
     private void resetFutureTimestamps() throws IOException {
         var now = FileTime.from(Instant.now());
-        for (var source : sources()) {
+        for (var source : sourcePaths()) {
             if (Files.getLastModifiedTime(source).compareTo(now) > 0) {
                 err.println(
                         "Resetting a modification time that is in the future: "
-                                + root.relativize(source));
+                                + checkoutRoot.relativize(source));
                 Files.setLastModifiedTime(source, now);
             }
         }
     }
 
-    private static void clear(Path folder) throws IOException {
+    private static void deleteFolderContents(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 for (var file : files.toList()) {
@@ -190,44 +197,48 @@ public final class Build {
 
     /// Builds a module with its dependencies, and returns whether Maven succeeded. Prints each
     /// module's name as Maven reaches it, and any errors.
-    boolean maven(String profiles, String project) throws IOException, InterruptedException {
-        var log = target.resolve("build.log");
+    boolean runMaven(String profileOption, String modulePath)
+            throws IOException, InterruptedException {
+        var logFile = targetFolder.resolve("build.log");
         var command =
-                new ArrayList<>(WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("./mvnw"));
-        command.addAll(List.of("-B", "-ntp", profiles, "-pl", project, "-am", "package"));
+                new ArrayList<>(
+                        IS_WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("./mvnw"));
+        command.addAll(List.of("-B", "-ntp", profileOption, "-pl", modulePath, "-am", "package"));
         var builder =
-                new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+                new ProcessBuilder(command)
+                        .directory(checkoutRoot.toFile())
+                        .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         var process = builder.start();
         process.getOutputStream().close();
         err.print("Building Ironwright");
-        try (var lines = process.inputReader(StandardCharsets.UTF_8);
-                var copy = Files.newBufferedWriter(log)) {
-            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                copy.write(line + "\n");
-                var module = MODULE.matcher(line);
-                if (module.matches()) {
-                    err.print(" … " + module.group(1));
+        try (var mavenOutput = process.inputReader(StandardCharsets.UTF_8);
+                var logWriter = Files.newBufferedWriter(logFile)) {
+            for (var line = mavenOutput.readLine(); line != null; line = mavenOutput.readLine()) {
+                logWriter.write(line + "\n");
+                var moduleMatcher = MODULE_LINE_PATTERN.matcher(line);
+                if (moduleMatcher.matches()) {
+                    err.print(" … " + moduleMatcher.group(1));
                 }
             }
         }
         err.println();
         if (process.waitFor() != 0) {
-            printErrors(log);
+            printErrors(logFile);
             return false;
         }
         return true;
     }
 
-    private void printErrors(Path log) throws IOException {
+    private void printErrors(Path logFile) throws IOException {
         err.println("The build of Ironwright failed:");
-        try (var lines = Files.lines(log)) {
-            lines.filter(ERROR.asMatchPredicate())
-                    .filter(ADVICE.asMatchPredicate().negate())
-                    .limit(ERRORS_SHOWN)
+        try (var lines = Files.lines(logFile)) {
+            lines.filter(ERROR_LINE_PATTERN.asMatchPredicate())
+                    .filter(MAVEN_ADVICE_PATTERN.asMatchPredicate().negate())
+                    .limit(MAX_ERRORS_SHOWN)
                     .forEach(err::println);
         }
-        err.println("Full log: " + log);
+        err.println("Full log: " + logFile);
     }
 
     /// Writes a jar whose manifest lists the libraries in a fixed order, so that the start
@@ -237,21 +248,22 @@ public final class Build {
         var attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.MAIN_CLASS, "dev.ironwright.launcher.Main");
-        attributes.put(Attributes.Name.IMPLEMENTATION_VERSION, commit());
-        try (var jars = Files.list(app.resolve("lib"))) {
-            var names = jars.map(jar -> "lib/" + jar.getFileName()).sorted().toList();
-            attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", names));
+        attributes.put(Attributes.Name.IMPLEMENTATION_VERSION, gitCommit());
+        try (var jars = Files.list(appFolder.resolve("lib"))) {
+            var classPathEntries = jars.map(jar -> "lib/" + jar.getFileName()).sorted().toList();
+            attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", classPathEntries));
         }
-        new JarOutputStream(Files.newOutputStream(app.resolve("ironwright.jar")), manifest).close();
+        new JarOutputStream(Files.newOutputStream(appFolder.resolve("ironwright.jar")), manifest)
+                .close();
     }
 
     /// Returns the current Git commit, with `-dirty` if there are uncommitted changes, or an
     /// empty string outside a repository.
-    private String commit() throws InterruptedException {
+    private String gitCommit() throws InterruptedException {
         var command = List.of("git", "describe", "--always", "--dirty", "--exclude=*");
         try {
-            var git = new ProcessBuilder(command).directory(root.toFile());
-            var process = git.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            var gitProcessBuilder = new ProcessBuilder(command).directory(checkoutRoot.toFile());
+            var process = gitProcessBuilder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
             try (var out = process.inputReader(StandardCharsets.UTF_8)) {
                 var output = String.join("", out.lines().toList());
                 return process.waitFor() == 0 ? output : "";
@@ -264,53 +276,58 @@ public final class Build {
 
     /// Creates the ahead-of-time caches (JEP 514) for checks and for the window. Failures are
     /// ignored. A cache records the paths of its classes, so it is valid only in this folder.
-    private void train() throws IOException, InterruptedException {
-        var program = List.of("-jar", app.resolve("ironwright.jar").toString());
-        var check =
+    private void createAotCaches() throws IOException, InterruptedException {
+        var jarOptions = List.of("-jar", appFolder.resolve("ironwright.jar").toString());
+        var checkJvmOptions =
                 Stream.of(
-                        List.of("@" + root.resolve(".mvn/collector.options")),
-                        List.of("-cp", app.resolve("ironwright.jar").toString()),
+                        List.of("@" + checkoutRoot.resolve(".mvn/collector.options")),
+                        List.of("-cp", appFolder.resolve("ironwright.jar").toString()),
                         List.of(
                                 "dev.ironwright.launcher.Training",
-                                root.resolve(TRAINING_MODEL).toString()));
-        var window =
+                                checkoutRoot.resolve(TRAINING_MODEL_FOLDER).toString()));
+        var windowJvmOptions =
                 Stream.of(
-                        List.of("--module-path", app.resolve("javafx").toString()),
+                        List.of("--module-path", appFolder.resolve("javafx").toString()),
                         List.of("--add-modules", "javafx.controls"),
                         List.of("--enable-native-access=javafx.graphics"),
                         // The window runs headless, and closes after its first frame.
                         List.of("-Dglass.platform=Headless", "-Dprism.order=sw"),
-                        List.of("-Dironwright.closes=true", "-Duser.home=" + target),
-                        program);
-        var checkTraining = train(CHECK_CACHE, check.flatMap(List::stream));
-        var windowTraining = train(WINDOW_CACHE, window.flatMap(List::stream));
-        awaitTraining(CHECK_CACHE, checkTraining);
-        awaitTraining(WINDOW_CACHE, windowTraining);
-        Files.writeString(app.resolve("ironwright.place"), app + "\n");
+                        List.of("-Dironwright.closes=true", "-Duser.home=" + targetFolder),
+                        jarOptions);
+        var checkTraining =
+                startTrainingRun(CHECK_AOT_CACHE_FILE, checkJvmOptions.flatMap(List::stream));
+        var windowTraining =
+                startTrainingRun(WINDOW_AOT_CACHE_FILE, windowJvmOptions.flatMap(List::stream));
+        awaitTraining(CHECK_AOT_CACHE_FILE, checkTraining);
+        awaitTraining(WINDOW_AOT_CACHE_FILE, windowTraining);
+        Files.writeString(appFolder.resolve("ironwright.place"), appFolder + "\n");
     }
 
     /// Waits for a training run, and deletes its ahead-of-time cache if the run fails or times
     /// out.
-    private void awaitTraining(String cache, Process run) throws IOException, InterruptedException {
-        if (!run.waitFor(TRAINING_TIMEOUT_MINUTES, TimeUnit.MINUTES) || run.exitValue() != 0) {
-            run.destroyForcibly().waitFor();
-            Files.deleteIfExists(app.resolve(cache));
+    private void awaitTraining(String cacheFileName, Process trainingProcess)
+            throws IOException, InterruptedException {
+        if (!trainingProcess.waitFor(TRAINING_TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                || trainingProcess.exitValue() != 0) {
+            trainingProcess.destroyForcibly().waitFor();
+            Files.deleteIfExists(appFolder.resolve(cacheFileName));
         }
     }
 
-    private Process train(String cache, Stream<String> options) throws IOException {
+    private Process startTrainingRun(String cacheFileName, Stream<String> jvmOptions)
+            throws IOException {
         var command =
                 Stream.concat(
                         Stream.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + root.resolve(".mvn/java.options"),
-                                "-XX:AOTCacheOutput=" + app.resolve(cache),
+                                "@" + checkoutRoot.resolve(".mvn/java.options"),
+                                "-XX:AOTCacheOutput=" + appFolder.resolve(cacheFileName),
                                 "-Xlog:disable"),
-                        options);
+                        jvmOptions);
         var builder = new ProcessBuilder(command.toList()).redirectErrorStream(true);
         builder.environment()
                 .keySet()
                 .removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "XDG_CONFIG_HOME"));
-        return builder.redirectOutput(app.resolve(cache + ".log").toFile()).start();
+        return builder.redirectOutput(appFolder.resolve(cacheFileName + ".log").toFile()).start();
     }
 }

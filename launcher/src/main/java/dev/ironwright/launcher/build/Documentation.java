@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 /// the same paths as a checkout, so that their links and commands work in both.
 public final class Documentation {
 
-    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([\\w./-]+)(#[^)\\s]*)?\\)");
+    private static final Pattern RELATIVE_LINK_PATTERN =
+            Pattern.compile("]\\(([\\w./-]+)(#[^)\\s]*)?\\)");
 
     private Documentation() {}
 
     /// Returns the files, relative to the root of a checkout or package.
-    public static List<Path> files(Path root) throws IOException {
+    public static List<Path> documentationFiles(Path root) throws IOException {
         var files = new ArrayList<>(List.of(Path.of("samples", "README.md")));
         for (var folder : List.of("course", "docs", "samples/replacement")) {
             files.addAll(filesUnder(root, folder, _ -> true));
@@ -33,17 +34,18 @@ public final class Documentation {
     }
 
     /// Returns the files that a page links to, including those in linked folders.
-    private static List<Path> linkedFiles(Path root, Path page) throws IOException {
+    private static List<Path> linkedFiles(Path root, Path pageFile) throws IOException {
         var files = new ArrayList<Path>();
-        if (page.toString().endsWith(".md")) {
-            var text = new String(Files.readAllBytes(root.resolve(page)), StandardCharsets.UTF_8);
-            for (var link : RELATIVE_LINK.matcher(text).results().toList()) {
-                var target = page.resolveSibling(link.group(1)).normalize();
-                if (!target.isAbsolute()
-                        && !target.startsWith("..")
-                        && !target.toString().isEmpty()
-                        && Files.exists(root.resolve(target))) {
-                    files.addAll(filesUnder(root, target.toString(), _ -> true));
+        if (pageFile.toString().endsWith(".md")) {
+            var text =
+                    new String(Files.readAllBytes(root.resolve(pageFile)), StandardCharsets.UTF_8);
+            for (var linkMatch : RELATIVE_LINK_PATTERN.matcher(text).results().toList()) {
+                var linkTarget = pageFile.resolveSibling(linkMatch.group(1)).normalize();
+                if (!linkTarget.isAbsolute()
+                        && !linkTarget.startsWith("..")
+                        && !linkTarget.toString().isEmpty()
+                        && Files.exists(root.resolve(linkTarget))) {
+                    files.addAll(filesUnder(root, linkTarget.toString(), _ -> true));
                 }
             }
         }

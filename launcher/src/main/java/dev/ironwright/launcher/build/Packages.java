@@ -25,120 +25,131 @@ import java.util.regex.Pattern;
 public final class Packages {
 
     /// The JDK modules that models, generated servers, the window and Spark need.
-    private static final String MODULES =
+    private static final String RUNTIME_JDK_MODULES =
             "java.se,jdk.compiler,jdk.httpserver,jdk.incubator.vector,jdk.jfr,jdk.management,"
                     + "jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
 
-    private static final String SPARK_JAR =
+    private static final String SPARK_JAR_PATH =
             "explorer/cluster/target/spark/ironwright/ironwright-cluster.jar";
 
-    private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
+    private static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
-    private static final String START_SCRIPT = WINDOWS ? "ironwright.cmd" : "ironwright";
+    private static final String START_SCRIPT = IS_WINDOWS ? "ironwright.cmd" : "ironwright";
 
-    private static final Pattern VERSION_ELEMENT = Pattern.compile("<version>([^<]+)");
+    private static final Pattern POM_VERSION_PATTERN = Pattern.compile("<version>([^<]+)");
 
-    private final Path root;
-    private final Path sources;
-    private final Path buildOutput;
-    private final Path packages;
-    private final Path folder;
+    private final Path checkoutRoot;
+    private final Path packagingSourceFolder;
+    private final Path buildOutputFolder;
+    private final Path packagesFolder;
+    private final Path stagingFolder;
     private final String version;
 
-    private Packages(Path root) throws IOException {
-        this.root = root;
-        sources = root.resolve("launcher/src/package");
-        buildOutput = root.resolve("launcher/target/ironwright");
-        packages = root.resolve("launcher/target/packages");
-        folder = packages.resolve("ironwright");
-        version = version(root);
+    private Packages(Path checkoutRoot) throws IOException {
+        this.checkoutRoot = checkoutRoot;
+        packagingSourceFolder = checkoutRoot.resolve("launcher/src/package");
+        buildOutputFolder = checkoutRoot.resolve("launcher/target/ironwright");
+        packagesFolder = checkoutRoot.resolve("launcher/target/packages");
+        stagingFolder = packagesFolder.resolve("ironwright");
+        version = readProjectVersion(checkoutRoot);
     }
 
-    static String version(Path root) throws IOException {
-        var file = root.resolve("pom.xml");
-        var number = VERSION_ELEMENT.matcher(Files.readString(file));
-        if (!number.find()) {
+    static String readProjectVersion(Path checkoutRoot) throws IOException {
+        var file = checkoutRoot.resolve("pom.xml");
+        var versionMatcher = POM_VERSION_PATTERN.matcher(Files.readString(file));
+        if (!versionMatcher.find()) {
             throw new IOException("cannot find the project version in " + file);
         }
-        return number.group(1);
+        return versionMatcher.group(1);
     }
 
     /// Returns the name of a platform's archives, without suffix.
     ///
-    /// @param system the value of `os.name`
+    /// @param osName the value of `os.name`
     /// @param architecture the value of `os.arch`
-    static String archiveName(String version, String system, String architecture) {
-        var name = system.split(" ", 2)[0].toLowerCase(Locale.ROOT);
-        return "ironwright-%s-%s-%s".formatted(version, name, architecture);
+    static String archiveName(String version, String osName, String architecture) {
+        var shortOsName = osName.split(" ", 2)[0].toLowerCase(Locale.ROOT);
+        return "ironwright-%s-%s-%s".formatted(version, shortOsName, architecture);
     }
 
     /// Builds all packages.
     ///
     /// @param args the folder of the checkout
     public static void main(String[] args) throws IOException, InterruptedException {
-        var root = Path.of(args[0]).toAbsolutePath().normalize();
-        if (!new Build(root, System.err).maven("-Pstart,cluster", "launcher/spark")) {
+        var checkoutRoot = Path.of(args[0]).toAbsolutePath().normalize();
+        if (!new Build(checkoutRoot, System.err).runMaven("-Pstart,cluster", "launcher/spark")) {
             System.exit(1);
         }
-        new Packages(root).buildAll();
+        new Packages(checkoutRoot).buildAllPackages();
     }
 
-    private void buildAll() throws IOException, InterruptedException {
-        delete(packages);
+    private void buildAllPackages() throws IOException, InterruptedException {
+        deleteRecursively(packagesFolder);
         stageFiles();
-        var archive =
+        var archiveBaseName =
                 archiveName(version, System.getProperty("os.name"), System.getProperty("os.arch"));
-        zip(packages.resolve(archive + "-no-runtime.zip"));
+        zipStagingFolder(packagesFolder.resolve(archiveBaseName + "-no-runtime.zip"));
         addJavaRuntime();
-        if (WINDOWS) {
-            zip(packages.resolve(archive + ".zip"));
+        if (IS_WINDOWS) {
+            zipStagingFolder(packagesFolder.resolve(archiveBaseName + ".zip"));
         } else {
-            var file = packages.resolve(archive + ".tar.gz");
-            run(packages, "tar", "-czf", file.toString(), "ironwright");
+            var file = packagesFolder.resolve(archiveBaseName + ".tar.gz");
+            runCommand(packagesFolder, "tar", "-czf", file.toString(), "ironwright");
             System.out.println(file);
         }
         if (Files.isExecutable(Path.of("/usr/bin/dpkg-deb"))) {
             buildDebianPackage();
         }
-        delete(folder);
+        deleteRecursively(stagingFolder);
     }
 
     /// Copies all of the package's files, except the Java runtime, into the staging folder.
     private void stageFiles() throws IOException, InterruptedException {
-        copy(sources.resolve("ironwright"), folder.resolve("bin/ironwright"));
-        copy(root.resolve("ironwright.cmd"), folder.resolve("bin/ironwright.cmd"));
+        copyRecursively(
+                packagingSourceFolder.resolve("ironwright"),
+                stagingFolder.resolve("bin/ironwright"));
+        copyRecursively(
+                checkoutRoot.resolve("ironwright.cmd"),
+                stagingFolder.resolve("bin/ironwright.cmd"));
         for (var entryName : List.of("ironwright.jar", "lib", "javafx", "maven")) {
-            copy(buildOutput.resolve(entryName), folder.resolve("app").resolve(entryName));
+            copyRecursively(
+                    buildOutputFolder.resolve(entryName),
+                    stagingFolder.resolve("app").resolve(entryName));
         }
-        copy(root.resolve(SPARK_JAR), folder.resolve("app/spark/ironwright-cluster.jar"));
-        for (var option :
+        copyRecursively(
+                checkoutRoot.resolve(SPARK_JAR_PATH),
+                stagingFolder.resolve("app/spark/ironwright-cluster.jar"));
+        for (var optionFileName :
                 List.of(
                         "start.sh",
                         "find-jdk.sh",
                         "find-locale.sh",
                         "java.options",
                         "collector.options")) {
-            copy(root.resolve(".mvn").resolve(option), folder.resolve("options").resolve(option));
+            copyRecursively(
+                    checkoutRoot.resolve(".mvn").resolve(optionFileName),
+                    stagingFolder.resolve("options").resolve(optionFileName));
         }
         // The documentation may link to the licence files, and thus include them already.
-        var texts = new LinkedHashSet<>(List.of(Path.of("LICENSE"), Path.of("NOTICE")));
-        texts.addAll(Documentation.files(root));
-        for (var file : texts) {
-            copy(root.resolve(file), folder.resolve(file));
+        var documentFiles = new LinkedHashSet<>(List.of(Path.of("LICENSE"), Path.of("NOTICE")));
+        documentFiles.addAll(Documentation.documentationFiles(checkoutRoot));
+        for (var file : documentFiles) {
+            copyRecursively(checkoutRoot.resolve(file), stagingFolder.resolve(file));
         }
-        saveOutput("share/man/man1/ironwright.1", "manual");
-        saveOutput("share/bash-completion/completions/ironwright", "completion", "bash");
-        saveOutput("share/zsh/vendor-completions/_ironwright", "completion", "zsh");
-        saveOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
+        saveCommandOutput("share/man/man1/ironwright.1", "manual");
+        saveCommandOutput("share/bash-completion/completions/ironwright", "completion", "bash");
+        saveCommandOutput("share/zsh/vendor-completions/_ironwright", "completion", "zsh");
+        saveCommandOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
     }
 
     /// Runs the packaged program with the given arguments, and saves its output as a file of
     /// the package.
-    private void saveOutput(String name, String... arguments)
+    private void saveCommandOutput(String relativePath, String... arguments)
             throws IOException, InterruptedException {
-        var file = folder.resolve(name);
+        var file = stagingFolder.resolve(relativePath);
         Files.createDirectories(file.getParent());
-        var command = new ArrayList<>(List.of(folder.resolve("bin/" + START_SCRIPT).toString()));
+        var command =
+                new ArrayList<>(List.of(stagingFolder.resolve("bin/" + START_SCRIPT).toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         runToCompletion(builder.redirectOutput(file.toFile()), command);
@@ -146,102 +157,108 @@ public final class Packages {
 
     /// Zips the staging folder. Uses the zip file system, because `java.util.zip` drops POSIX
     /// permissions.
-    private void zip(Path archive) throws IOException {
-        var options = Map.of("create", "true", "enablePosixFileAttributes", "true");
-        try (var zip = FileSystems.newFileSystem(URI.create("jar:" + archive.toUri()), options);
-                var files = Files.walk(folder)) {
+    private void zipStagingFolder(Path archiveFile) throws IOException {
+        var zipOptions = Map.of("create", "true", "enablePosixFileAttributes", "true");
+        try (var zipFileSystem =
+                        FileSystems.newFileSystem(
+                                URI.create("jar:" + archiveFile.toUri()), zipOptions);
+                var files = Files.walk(stagingFolder)) {
             for (var file : files.toList()) {
-                var copy = zip.getPath(packages.relativize(file).toString());
-                Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
-                if (!WINDOWS) {
-                    Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(file));
+                var zipEntryPath =
+                        zipFileSystem.getPath(packagesFolder.relativize(file).toString());
+                Files.copy(file, zipEntryPath, StandardCopyOption.COPY_ATTRIBUTES);
+                if (!IS_WINDOWS) {
+                    Files.setPosixFilePermissions(
+                            zipEntryPath, Files.getPosixFilePermissions(file));
                 }
             }
         }
-        System.out.println(archive);
+        System.out.println(archiveFile);
     }
 
     private void addJavaRuntime() throws IOException, InterruptedException {
-        run(
-                packages,
+        runCommand(
+                packagesFolder,
                 Path.of(System.getProperty("java.home"), "bin", "jlink").toString(),
                 "--add-modules",
-                MODULES,
+                RUNTIME_JDK_MODULES,
                 "--strip-debug",
                 "--no-man-pages",
                 "--no-header-files",
                 "--compress=zip-6",
                 "--output",
-                folder.resolve("runtime").toString());
+                stagingFolder.resolve("runtime").toString());
     }
 
     private void buildDebianPackage() throws IOException, InterruptedException {
-        var tree = packages.resolve("debian");
-        var home = tree.resolve("usr/lib/ironwright");
-        copy(folder, home);
-        Files.move(home.resolve("share"), tree.resolve("usr/share"));
-        copy(
-                sources.resolve("ironwright.desktop"),
-                tree.resolve("usr/share/applications/ironwright.desktop"));
-        var documentation = Files.createDirectories(tree.resolve("usr/share/doc/ironwright"));
+        var debianRoot = packagesFolder.resolve("debian");
+        var installFolder = debianRoot.resolve("usr/lib/ironwright");
+        copyRecursively(stagingFolder, installFolder);
+        Files.move(installFolder.resolve("share"), debianRoot.resolve("usr/share"));
+        copyRecursively(
+                packagingSourceFolder.resolve("ironwright.desktop"),
+                debianRoot.resolve("usr/share/applications/ironwright.desktop"));
+        var documentationFolder =
+                Files.createDirectories(debianRoot.resolve("usr/share/doc/ironwright"));
         for (var entryName : List.of("course", "docs", "samples", "NOTICE")) {
             Files.createSymbolicLink(
-                    documentation.resolve(entryName),
+                    documentationFolder.resolve(entryName),
                     Path.of("../../../lib/ironwright", entryName));
         }
-        run(tree, "gzip", "-n9", "usr/share/man/man1/ironwright.1");
-        var bin = Files.createDirectories(tree.resolve("usr/bin"));
+        runCommand(debianRoot, "gzip", "-n9", "usr/share/man/man1/ironwright.1");
+        var binFolder = Files.createDirectories(debianRoot.resolve("usr/bin"));
         Files.createSymbolicLink(
-                bin.resolve("ironwright"), Path.of("../lib/ironwright/bin/ironwright"));
-        var architecture = output("dpkg", "--print-architecture");
-        var control =
-                Files.readString(sources.resolve("control"))
+                binFolder.resolve("ironwright"), Path.of("../lib/ironwright/bin/ironwright"));
+        var architecture = runAndCaptureOutput("dpkg", "--print-architecture");
+        var controlFileText =
+                Files.readString(packagingSourceFolder.resolve("control"))
                         .replace("@version@", version)
                         .replace("@architecture@", architecture)
-                        .replace("@size@", "" + size(tree) / 1024);
-        var scripts = Files.createDirectories(tree.resolve("DEBIAN"));
-        Files.writeString(scripts.resolve("control"), control);
+                        .replace("@size@", "" + folderSizeInBytes(debianRoot) / 1024);
+        var debianControlFolder = Files.createDirectories(debianRoot.resolve("DEBIAN"));
+        Files.writeString(debianControlFolder.resolve("control"), controlFileText);
         for (var script : List.of("postinst", "prerm")) {
-            copy(sources.resolve(script), scripts.resolve(script));
+            copyRecursively(
+                    packagingSourceFolder.resolve(script), debianControlFolder.resolve(script));
         }
-        var file = packages.resolve("ironwright_%s_%s.deb".formatted(version, architecture));
-        run(
-                packages,
+        var file = packagesFolder.resolve("ironwright_%s_%s.deb".formatted(version, architecture));
+        runCommand(
+                packagesFolder,
                 "dpkg-deb",
                 "-Zgzip",
                 "--root-owner-group",
                 "--build",
-                tree.toString(),
+                debianRoot.toString(),
                 file.toString());
-        delete(tree);
+        deleteRecursively(debianRoot);
         System.out.println(file);
     }
 
-    private static long size(Path folder) throws IOException {
+    private static long folderSizeInBytes(Path folder) throws IOException {
         try (var files = Files.walk(folder)) {
-            long size = 0;
+            long totalBytes = 0;
             for (var file :
                     files.filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS))
                             .toList()) {
-                size += Files.size(file);
+                totalBytes += Files.size(file);
             }
-            return size;
+            return totalBytes;
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to.getParent());
-        try (var files = Files.walk(from)) {
+    private static void copyRecursively(Path source, Path destination) throws IOException {
+        Files.createDirectories(destination.getParent());
+        try (var files = Files.walk(source)) {
             for (var file : files.toList()) {
                 Files.copy(
                         file,
-                        to.resolve(from.relativize(file).toString()),
+                        destination.resolve(source.relativize(file).toString()),
                         StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
     }
 
-    private static void delete(Path folder) throws IOException {
+    private static void deleteRecursively(Path folder) throws IOException {
         if (Files.exists(folder)) {
             try (var files = Files.walk(folder)) {
                 for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -251,7 +268,8 @@ public final class Packages {
         }
     }
 
-    private static String output(String... command) throws IOException, InterruptedException {
+    private static String runAndCaptureOutput(String... command)
+            throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).start();
         try (var out = process.inputReader()) {
             var text = String.join("\n", out.lines().toList());
@@ -260,7 +278,7 @@ public final class Packages {
         }
     }
 
-    private static void run(Path folder, String... command)
+    private static void runCommand(Path folder, String... command)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
@@ -269,10 +287,10 @@ public final class Packages {
 
     private static void runToCompletion(ProcessBuilder builder, List<String> command)
             throws IOException, InterruptedException {
-        int exit = builder.start().waitFor();
-        if (exit != 0) {
+        int exitCode = builder.start().waitFor();
+        if (exitCode != 0) {
             throw new IOException(
-                    "%s exited with status %d".formatted(String.join(" ", command), exit));
+                    "%s exited with status %d".formatted(String.join(" ", command), exitCode));
         }
     }
 }

@@ -14,7 +14,7 @@ import javax.xml.stream.XMLStreamWriter;
 public final class JUnitXml {
 
     /// The results for one model, reported as one test suite.
-    public record Suite(String model, List<Finding> findings, Duration time) {
+    public record Suite(String modelName, List<CiFinding> findings, Duration elapsedTime) {
 
         public Suite {
             findings = List.copyOf(findings);
@@ -23,90 +23,94 @@ public final class JUnitXml {
 
     private JUnitXml() {}
 
-    public static String of(String model, List<Finding> findings, Duration time) {
-        return of(List.of(new Suite(model, findings, time)));
+    public static String toXml(String modelName, List<CiFinding> findings, Duration elapsedTime) {
+        return toXml(List.of(new Suite(modelName, findings, elapsedTime)));
     }
 
-    public static String of(List<Suite> suites) {
-        var text = new StringWriter();
+    public static String toXml(List<Suite> suites) {
+        var xmlText = new StringWriter();
         try {
-            var xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
-            xml.writeStartDocument("UTF-8", "1.0");
-            xml.writeCharacters("\n");
-            xml.writeStartElement("testsuites");
+            var xmlWriter = XMLOutputFactory.newFactory().createXMLStreamWriter(xmlText);
+            xmlWriter.writeStartDocument("UTF-8", "1.0");
+            xmlWriter.writeCharacters("\n");
+            xmlWriter.writeStartElement("testsuites");
             for (var suite : suites) {
-                write(suite, xml);
+                writeSuite(suite, xmlWriter);
             }
-            xml.writeEndElement();
-            xml.writeEndDocument();
+            xmlWriter.writeEndElement();
+            xmlWriter.writeEndDocument();
         } catch (XMLStreamException e) {
             throw new IllegalStateException("cannot format the JUnit XML report", e);
         }
-        return text.toString();
+        return xmlText.toString();
     }
 
-    private static void write(Suite suite, XMLStreamWriter xml) throws XMLStreamException {
-        var findings = suite.findings();
-        xml.writeStartElement("testsuite");
-        xml.writeAttribute("name", sanitize(suite.model()));
-        xml.writeAttribute("tests", "" + findings.size());
-        xml.writeAttribute("failures", count(findings, Finding.Outcome.FAILS));
-        xml.writeAttribute("errors", count(findings, Finding.Outcome.ERROR));
-        xml.writeAttribute("skipped", count(findings, Finding.Outcome.UNDECIDED));
-        xml.writeAttribute(
-                "time", String.format(Locale.ROOT, "%.3f", suite.time().toMillis() / 1e3));
-        for (var finding : findings) {
-            write(suite.model(), finding, xml);
-        }
-        xml.writeCharacters("\n");
-        xml.writeEndElement();
-    }
-
-    private static String count(List<Finding> findings, Finding.Outcome outcome) {
-        return "" + findings.stream().filter(each -> each.outcome() == outcome).count();
-    }
-
-    private static void write(String model, Finding finding, XMLStreamWriter xml)
+    private static void writeSuite(Suite suite, XMLStreamWriter xmlWriter)
             throws XMLStreamException {
-        xml.writeCharacters("\n  ");
-        xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", sanitize(model));
-        xml.writeAttribute("name", sanitize(finding.name()));
+        var findings = suite.findings();
+        xmlWriter.writeStartElement("testsuite");
+        xmlWriter.writeAttribute("name", sanitize(suite.modelName()));
+        xmlWriter.writeAttribute("tests", "" + findings.size());
+        xmlWriter.writeAttribute("failures", countWithOutcome(findings, CiFinding.Outcome.FAILS));
+        xmlWriter.writeAttribute("errors", countWithOutcome(findings, CiFinding.Outcome.ERROR));
+        xmlWriter.writeAttribute(
+                "skipped", countWithOutcome(findings, CiFinding.Outcome.UNDECIDED));
+        xmlWriter.writeAttribute(
+                "time", String.format(Locale.ROOT, "%.3f", suite.elapsedTime().toMillis() / 1e3));
+        for (var finding : findings) {
+            writeTestCase(suite.modelName(), finding, xmlWriter);
+        }
+        xmlWriter.writeCharacters("\n");
+        xmlWriter.writeEndElement();
+    }
+
+    private static String countWithOutcome(List<CiFinding> findings, CiFinding.Outcome outcome) {
+        return "" + findings.stream().filter(finding -> finding.outcome() == outcome).count();
+    }
+
+    private static void writeTestCase(
+            String modelName, CiFinding finding, XMLStreamWriter xmlWriter)
+            throws XMLStreamException {
+        xmlWriter.writeCharacters("\n  ");
+        xmlWriter.writeStartElement("testcase");
+        xmlWriter.writeAttribute("classname", sanitize(modelName));
+        xmlWriter.writeAttribute("name", sanitize(finding.name()));
         switch (finding.outcome()) {
             case HOLDS -> {}
-            case FAILS -> writeFailure("failure", finding, xml);
-            case ERROR -> writeFailure("error", finding, xml);
+            case FAILS -> writeFailure("failure", finding, xmlWriter);
+            case ERROR -> writeFailure("error", finding, xmlWriter);
             case UNDECIDED -> {
-                xml.writeStartElement("skipped");
-                xml.writeCharacters(sanitize(finding.message()));
-                xml.writeEndElement();
+                xmlWriter.writeStartElement("skipped");
+                xmlWriter.writeCharacters(sanitize(finding.message()));
+                xmlWriter.writeEndElement();
             }
         }
-        xml.writeEndElement();
+        xmlWriter.writeEndElement();
     }
 
-    private static void writeFailure(String element, Finding finding, XMLStreamWriter xml)
+    private static void writeFailure(
+            String elementName, CiFinding finding, XMLStreamWriter xmlWriter)
             throws XMLStreamException {
-        xml.writeStartElement(element);
-        xml.writeAttribute("message", sanitize(finding.message()));
-        xml.writeCharacters(sanitize(String.join("\n", finding.detail())));
-        xml.writeEndElement();
+        xmlWriter.writeStartElement(elementName);
+        xmlWriter.writeAttribute("message", sanitize(finding.message()));
+        xmlWriter.writeCharacters(sanitize(String.join("\n", finding.counterexampleLines())));
+        xmlWriter.writeEndElement();
     }
 
     /// Replaces each character that XML forbids, even when escaped, with U+FFFD.
     private static String sanitize(String text) {
         return text.codePoints()
-                .map(each -> isXmlCharacter(each) ? each : 0xfffd)
+                .map(codePoint -> isXmlCharacter(codePoint) ? codePoint : 0xfffd)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static boolean isXmlCharacter(int character) {
-        return character == '\t'
-                || character == '\n'
-                || character == '\r'
-                || (character >= ' ' && character < Character.MIN_SURROGATE)
-                || (character > Character.MAX_SURROGATE && character < 0xfffe)
-                || character > 0xffff;
+    private static boolean isXmlCharacter(int codePoint) {
+        return codePoint == '\t'
+                || codePoint == '\n'
+                || codePoint == '\r'
+                || (codePoint >= ' ' && codePoint < Character.MIN_SURROGATE)
+                || (codePoint > Character.MAX_SURROGATE && codePoint < 0xfffe)
+                || codePoint > 0xffff;
     }
 }

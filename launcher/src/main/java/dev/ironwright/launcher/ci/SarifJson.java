@@ -17,7 +17,7 @@ import java.util.Optional;
 public record SarifJson(@SerializedName("$schema") String schema, String version, List<Run> runs) {
 
     /// GitHub displays only this many steps of a result, and rejects ten times as many.
-    private static final int MAX_STEPS = 1000;
+    private static final int MAX_CODE_FLOW_STEPS = 1000;
 
     record Run(
             Tool tool,
@@ -65,36 +65,37 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
     /// Returns the SARIF log.
     ///
     /// @param toolVersion Ironwright's version
-    public static SarifJson of(String toolVersion, CheckSubject subject, List<Finding> findings) {
-        var model = new Span(new SourceFile(subject.path(), ""), 1, 1);
-        var names = findings.stream().map(Finding::name).distinct().toList();
+    public static SarifJson of(
+            String toolVersion, CheckSubject checkSubject, List<CiFinding> findings) {
+        var modelFileSpan = new Span(new SourceFile(checkSubject.modelPath(), ""), 1, 1);
+        var ruleNames = findings.stream().map(CiFinding::name).distinct().toList();
         var rules = new ArrayList<Rule>();
         var results = new ArrayList<Result>();
         var notifications = new ArrayList<Notification>();
         for (var finding : findings) {
-            int ruleIndex = names.indexOf(finding.name());
+            int ruleIndex = ruleNames.indexOf(finding.name());
             if (ruleIndex == rules.size()) {
-                rules.add(rule(finding));
+                rules.add(ruleFor(finding));
             }
             switch (finding.outcome()) {
                 case HOLDS -> {}
-                case FAILS, ERROR -> results.add(result(finding, ruleIndex, model));
-                case UNDECIDED -> notifications.add(notification(finding));
+                case FAILS, ERROR -> results.add(resultFor(finding, ruleIndex, modelFileSpan));
+                case UNDECIDED -> notifications.add(notificationFor(finding));
             }
         }
-        boolean successful =
-                findings.stream().noneMatch(it -> it.outcome() == Finding.Outcome.ERROR);
+        boolean isExecutionSuccessful =
+                findings.stream().noneMatch(it -> it.outcome() == CiFinding.Outcome.ERROR);
         var run =
                 new Run(
                         new Tool(new Driver("Ironwright", toolVersion, rules)),
-                        new AutomationDetails(subject.automationId()),
-                        List.of(new Invocation(successful, notifications)),
+                        new AutomationDetails(checkSubject.automationId()),
+                        List.of(new Invocation(isExecutionSuccessful, notifications)),
                         results);
         return new SarifJson(
                 "https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", List.of(run));
     }
 
-    private static Rule rule(Finding finding) {
+    private static Rule ruleFor(CiFinding finding) {
         var description =
                 message(
                         finding.description().isBlank()
@@ -103,34 +104,41 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
         return new Rule(finding.name(), description, description, description);
     }
 
-    private static Notification notification(Finding finding) {
+    private static Notification notificationFor(CiFinding finding) {
         return new Notification("warning", message(finding.name() + ": " + finding.message()));
     }
 
-    private static Result result(Finding finding, int ruleIndex, Span model) {
-        boolean hasTrace = !finding.steps().isEmpty();
-        var span = hasTrace ? finding.steps().getLast().span() : finding.claim().orElse(model);
+    private static Result resultFor(CiFinding finding, int ruleIndex, Span modelFileSpan) {
+        boolean hasTrace = !finding.stepLocations().isEmpty();
+        var span =
+                hasTrace
+                        ? finding.stepLocations().getLast().sourceSpan()
+                        : finding.claimLocation().orElse(modelFileSpan);
         var claimLocation =
-                finding.claim()
+                finding.claimLocation()
                         .filter(_ -> hasTrace)
-                        .map(claim -> location(claim, "The claim " + finding.name()));
+                        .map(claimSpan -> location(claimSpan, "The claim " + finding.name()));
         return new Result(
                 finding.name(),
                 ruleIndex,
                 "error",
                 message(finding.message()),
-                hasTrace ? Optional.of(List.of(codeFlow(finding))) : Optional.empty(),
+                hasTrace ? Optional.of(List.of(codeFlowFor(finding))) : Optional.empty(),
                 List.of(new Location(physicalLocation(span), Optional.empty())),
                 claimLocation.stream().toList());
     }
 
-    private static CodeFlow codeFlow(Finding finding) {
-        var steps =
-                finding.steps().stream()
-                        .skip(Math.max(0, finding.steps().size() - MAX_STEPS))
-                        .map(each -> new FlowStep(location(each.span(), each.step())))
+    private static CodeFlow codeFlowFor(CiFinding finding) {
+        var flowSteps =
+                finding.stepLocations().stream()
+                        .skip(Math.max(0, finding.stepLocations().size() - MAX_CODE_FLOW_STEPS))
+                        .map(stepLocation ->
+                                new FlowStep(
+                                        location(
+                                                stepLocation.sourceSpan(),
+                                                stepLocation.stepDescription())))
                         .toList();
-        return new CodeFlow(List.of(new ThreadFlow(steps)));
+        return new CodeFlow(List.of(new ThreadFlow(flowSteps)));
     }
 
     private static Location location(Span span, String description) {
@@ -145,12 +153,12 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
 
     /// Converts a path to a URI. Relative paths stay relative to the repository's root.
     private static String uri(String path) {
-        var name = CheckSubject.portablePath(path).replaceFirst("^(?=[A-Za-z]:/)", "/");
+        var portablePath = CheckSubject.portablePath(path).replaceFirst("^(?=[A-Za-z]:/)", "/");
         try {
-            return name.startsWith("/")
-                    ? new URI("file", "", name, null).toASCIIString()
+            return portablePath.startsWith("/")
+                    ? new URI("file", "", portablePath, null).toASCIIString()
                     // An unescaped colon would be read as the end of a scheme.
-                    : new URI(null, null, "/" + name, null)
+                    : new URI(null, null, "/" + portablePath, null)
                             .toASCIIString()
                             .substring(1)
                             .replace(":", "%3A");

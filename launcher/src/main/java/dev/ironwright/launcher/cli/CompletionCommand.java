@@ -5,10 +5,10 @@ import com.google.common.collect.ImmutableMap;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice;
-import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltIn;
+import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltInScenario;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
 
@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /// The `completion` command, which prints a tab-completion script for bash, zsh or fish.
 final class CompletionCommand implements Command {
 
-    private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
+    private static final List<String> SUPPORTED_SHELLS = List.of("bash", "zsh", "fish");
 
     /// Extends the generated script to seeded bug names, which bash would split at the colon,
     /// and to model files.
-    private static final String COLON_SUPPORT =
+    private static final String BASH_COLON_SUPPORT_SCRIPT =
             """
 
             _complete_ironwright_with_colons() {
@@ -57,8 +57,8 @@ final class CompletionCommand implements Command {
             """;
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Prints a shell completion script for commands, options and models.",
                         List.of(),
                         List.of(
@@ -71,7 +71,7 @@ final class CompletionCommand implements Command {
                                 .arity("1")
                                 .type(String.class)
                                 .paramLabel("bash|zsh|fish")
-                                .completionCandidates(SHELLS)
+                                .completionCandidates(SUPPORTED_SHELLS)
                                 .description(
                                         "the shell; in zsh: source <(./ironwright completion zsh)")
                                 .build());
@@ -79,59 +79,71 @@ final class CompletionCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        var shell = parsedOptions.parameter(0).orElseThrow();
+        var shell = parsedOptions.positionalArgument(0).orElseThrow();
         switch (shell) {
-            case "bash" -> console.out().print(bash());
-            case "zsh" -> console.print(new ZshCompletion(commands()).lines());
-            case "fish" -> console.print(new FishCompletion(commands()).lines());
-            default -> throw OptionException.noSuchValue("completion", shell, "one of " + SHELLS);
+            case "bash" -> console.out().print(bashScript());
+            case "zsh" -> console.print(new ZshCompletion(commandSpecsByName()).scriptLines());
+            case "fish" -> console.print(new FishCompletion(commandSpecsByName()).scriptLines());
+            default ->
+                    throw OptionException.invalidValue(
+                            "completion", shell, "one of " + SUPPORTED_SHELLS);
         }
         return ExitCode.OK;
     }
 
-    private static String bash() {
+    private static String bashScript() {
         var rootCommand = CommandSpec.create().name("ironwright");
-        commands().forEach((name, spec) -> rootCommand.addSubcommand(name, spec.name(name)));
-        return AutoComplete.bash("ironwright", new CommandLine(rootCommand)) + COLON_SUPPORT;
+        commandSpecsByName()
+                .forEach((commandName, commandSpec) ->
+                        rootCommand.addSubcommand(commandName, commandSpec.name(commandName)));
+        return AutoComplete.bash("ironwright", new CommandLine(rootCommand))
+                + BASH_COLON_SUPPORT_SCRIPT;
     }
 
-    private static Map<String, CommandSpec> commands() {
+    private static Map<String, CommandSpec> commandSpecsByName() {
         var candidatesByLabel =
                 Map.of(
-                        Options.MODEL,
-                        models(),
-                        Options.SCENARIO,
-                        ScenarioChoice.builtIn().stream().map(BuiltIn::name).toList());
-        var commands = ImmutableMap.<String, CommandSpec>builder();
-        Commands.names()
-                .forEach(name ->
-                        commands.put(
-                                name, withCandidates(candidatesByLabel, Commands.specOf(name))));
-        return commands.buildOrThrow();
+                        OptionSpecs.MODEL_LABEL,
+                        builtInModelNames(),
+                        OptionSpecs.SCENARIO_LABEL,
+                        ScenarioChoice.builtInScenarios().stream()
+                                .map(BuiltInScenario::name)
+                                .toList());
+        var specsByName = ImmutableMap.<String, CommandSpec>builder();
+        CommandDispatcher.commandNames()
+                .forEach(commandName ->
+                        specsByName.put(
+                                commandName,
+                                withCompletionCandidates(
+                                        candidatesByLabel,
+                                        CommandDispatcher.commandSpecOf(commandName))));
+        return specsByName.buildOrThrow();
     }
 
     /// Sets the completion candidates of the positional parameters whose labels occur in the
     /// map.
-    private static CommandSpec withCandidates(
-            Map<String, List<String>> candidatesByLabel, CommandSpec spec) {
-        for (var parameter : List.copyOf(spec.positionalParameters())) {
-            var candidates = candidatesByLabel.get(parameter.paramLabel());
-            if (candidates != null) {
-                spec.remove(parameter);
-                spec.addPositional(parameter.toBuilder().completionCandidates(candidates).build());
+    private static CommandSpec withCompletionCandidates(
+            Map<String, List<String>> candidatesByLabel, CommandSpec commandSpec) {
+        for (var parameter : List.copyOf(commandSpec.positionalParameters())) {
+            var completionCandidates = candidatesByLabel.get(parameter.paramLabel());
+            if (completionCandidates != null) {
+                commandSpec.remove(parameter);
+                commandSpec.addPositional(
+                        parameter.toBuilder().completionCandidates(completionCandidates).build());
             }
         }
-        return spec;
+        return commandSpec;
     }
 
     /// Returns the names of the built-in models and their variants.
-    private static List<String> models() {
+    private static List<String> builtInModelNames() {
         return Library.builtIn().entries().stream()
-                .flatMap(entry ->
+                .flatMap(libraryEntry ->
                         Stream.concat(
-                                Stream.of(entry.name()),
-                                entry.variants().stream()
-                                        .map(bug -> entry.name() + ":" + bug.name())))
+                                Stream.of(libraryEntry.name()),
+                                libraryEntry.variants().stream()
+                                        .map(variant ->
+                                                libraryEntry.name() + ":" + variant.name())))
                 .toList();
     }
 }

@@ -10,56 +10,60 @@ import java.util.List;
 import java.util.Map;
 
 /// Generates the completion script for the fish shell, which picocli does not support.
-record FishCompletion(Map<String, CommandSpec> commands) {
+record FishCompletion(Map<String, CommandSpec> commandSpecsByName) {
 
-    List<String> lines() {
+    List<String> scriptLines() {
         var lines = new ArrayList<String>();
-        commands.forEach((name, spec) -> {
-            var summary = quoted(spec.usageMessage().description()[0]);
-            lines.add(completeCommand("__fish_use_subcommand", "-f -a " + name, summary));
+        commandSpecsByName.forEach((commandName, commandSpec) -> {
+            var summary = quoted(commandSpec.usageMessage().description()[0]);
+            lines.add(completeStatement("__fish_use_subcommand", "-f -a " + commandName, summary));
         });
-        commands.forEach((name, spec) -> lines.addAll(lines(name, spec)));
+        commandSpecsByName.forEach((commandName, commandSpec) ->
+                lines.addAll(commandCompletionLines(commandName, commandSpec)));
         return lines;
     }
 
-    private static List<String> lines(String name, CommandSpec spec) {
-        var condition = quoted("__fish_seen_subcommand_from " + name);
+    private static List<String> commandCompletionLines(
+            String commandName, CommandSpec commandSpec) {
+        var fishCondition = quoted("__fish_seen_subcommand_from " + commandName);
         var lines = new ArrayList<String>();
-        for (var option : spec.options()) {
+        for (var option : commandSpec.options()) {
             if (!option.hidden()) {
                 var description = quoted(String.join(" ", option.description()));
-                lines.add(completeCommand(condition, option(option), description));
+                lines.add(completeStatement(fishCondition, optionArguments(option), description));
             }
         }
-        for (var parameter : spec.positionalParameters()) {
+        for (var parameter : commandSpec.positionalParameters()) {
             if (parameter.completionCandidates() != null) {
                 var candidatesOption = "-a " + quoteList(parameter.completionCandidates());
                 lines.add(
-                        completeCommand(
-                                condition, candidatesOption, quoted(parameter.paramLabel())));
+                        completeStatement(
+                                fishCondition, candidatesOption, quoted(parameter.paramLabel())));
             }
         }
         return lines;
     }
 
-    private static String option(OptionSpec option) {
-        var name = "-l " + option.longestName().substring(2);
+    private static String optionArguments(OptionSpec option) {
+        var optionFlag = "-l " + option.longestName().substring(2);
         if (option.arity().max() == 0) {
-            return name;
+            return optionFlag;
         }
         return option.completionCandidates() == null
-                ? name + " -r"
-                : name + " -x -a " + quoteList(option.completionCandidates());
+                ? optionFlag + " -r"
+                : optionFlag + " -x -a " + quoteList(option.completionCandidates());
     }
 
     private static String quoteList(Iterable<String> candidates) {
-        var flags = new ArrayList<String>();
-        candidates.forEach(flags::add);
-        return flags.stream().collect(joining(" ", "'", "'"));
+        var candidateList = new ArrayList<String>();
+        candidates.forEach(candidateList::add);
+        return candidateList.stream().collect(joining(" ", "'", "'"));
     }
 
-    private static String completeCommand(String condition, String arguments, String description) {
-        return "complete -c ironwright -n %s %s -d %s".formatted(condition, arguments, description);
+    private static String completeStatement(
+            String fishCondition, String arguments, String description) {
+        return "complete -c ironwright -n %s %s -d %s"
+                .formatted(fishCondition, arguments, description);
     }
 
     private static String quoted(String text) {

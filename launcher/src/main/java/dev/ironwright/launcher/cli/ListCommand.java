@@ -3,12 +3,12 @@ package dev.ironwright.launcher.cli;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ListJson;
-import dev.ironwright.launcher.text.ListText;
+import dev.ironwright.launcher.text.ProtocolListText;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
 
@@ -21,14 +21,14 @@ import java.util.List;
 final class ListCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Lists the built-in protocols with their bounds, claims, seeded bugs and"
                                 + " configurations.",
-                        List.of(Options.format()),
+                        List.of(OptionSpecs.formatOption()),
                         List.of("list", "list --format json", "list src/main/java"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "0..1",
                                 "DIR",
@@ -37,20 +37,24 @@ final class ListCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        if (options.parameter(0).isPresent()) {
+        if (options.positionalArgument(0).isPresent()) {
             var discoveredModels =
                     Loader.discover(
-                            Path.of(options.parameter(0).get()), ClassPathOption.of(options));
-            switch (options.format()) {
+                            Path.of(options.positionalArgument(0).get()),
+                            ClassPathOption.parseEntries(options));
+            switch (options.outputFormat()) {
                 case TEXT -> discoveredModels.forEach(console::print);
-                default -> console.print(Json.write(new ListJson.Protocols(discoveredModels)));
+                default ->
+                        console.print(
+                                Json.serialize(new ListJson.FolderProtocols(discoveredModels)));
             }
             return ExitCode.OK;
         }
-        var entries = Library.builtIn().entries();
-        switch (options.format()) {
-            case TEXT -> console.print(new ListText(console.style()).lines(entries));
-            default -> console.print(Json.write(ListJson.of(entries)));
+        var libraryEntries = Library.builtIn().entries();
+        switch (options.outputFormat()) {
+            case TEXT ->
+                    console.print(new ProtocolListText(console.outStyle()).lines(libraryEntries));
+            default -> console.print(Json.serialize(ListJson.of(libraryEntries)));
         }
         return ExitCode.OK;
     }

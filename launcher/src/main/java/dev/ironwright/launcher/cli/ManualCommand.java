@@ -3,7 +3,7 @@ package dev.ironwright.launcher.cli;
 import dev.ironwright.invariants.report.Version;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 
@@ -18,8 +18,8 @@ import java.util.List;
 final class ManualCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                 "Prints the man page in troff format.",
                 List.of(),
                 List.of("manual > ~/.local/share/man/man1/ironwright.1"));
@@ -27,58 +27,64 @@ final class ManualCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        var page = new ArrayList<String>();
-        page.add(".TH IRONWRIGHT 1 \"\" \"Ironwright " + Version.NUMBER + "\"");
-        page.add(".SH NAME");
-        page.add("ironwright \\- model checker for distributed protocols written as Java records");
-        page.add(".SH SYNOPSIS");
-        page.add(".B ironwright");
-        page.add("[\\fICOMMAND\\fR [\\fIOPTION\\fR]...]");
-        page.add(".SH DESCRIPTION");
-        page.add("Without a command, Ironwright opens the workbench window.");
-        page.add(".SH COMMANDS");
-        for (var name : Commands.names()) {
-            describe(name, Commands.specOf(name), page);
+        var manPageLines = new ArrayList<String>();
+        manPageLines.add(".TH IRONWRIGHT 1 \"\" \"Ironwright " + Version.NUMBER + "\"");
+        manPageLines.add(".SH NAME");
+        manPageLines.add(
+                "ironwright \\- model checker for distributed protocols written as Java records");
+        manPageLines.add(".SH SYNOPSIS");
+        manPageLines.add(".B ironwright");
+        manPageLines.add("[\\fICOMMAND\\fR [\\fIOPTION\\fR]...]");
+        manPageLines.add(".SH DESCRIPTION");
+        manPageLines.add("Without a command, Ironwright opens the workbench window.");
+        manPageLines.add(".SH COMMANDS");
+        for (var commandName : CommandDispatcher.commandNames()) {
+            appendCommandSection(
+                    commandName, CommandDispatcher.commandSpecOf(commandName), manPageLines);
         }
-        page.add(".SH EXIT STATUS");
-        for (var code : ExitCode.values()) {
-            page.add(".TP");
-            page.add(".B " + code.number());
-            page.add(escapeTroff(code.meaning()));
+        manPageLines.add(".SH EXIT STATUS");
+        for (var exitCode : ExitCode.values()) {
+            manPageLines.add(".TP");
+            manPageLines.add(".B " + exitCode.number());
+            manPageLines.add(escapeTroff(exitCode.meaning()));
         }
-        console.print(page);
+        console.print(manPageLines);
         return ExitCode.OK;
     }
 
-    private static void describe(String name, CommandSpec spec, List<String> page) {
-        page.add(".SS " + name);
-        page.add(escapeTroff(String.join(" ", spec.usageMessage().description())));
-        for (var parameter : spec.positionalParameters()) {
-            page.add(".TP");
-            page.add(".I " + escapeTroff(parameter.paramLabel()));
-            page.add(escapeTroff(String.join(" ", parameter.description())));
+    private static void appendCommandSection(
+            String commandName, CommandSpec commandSpec, List<String> manPageLines) {
+        manPageLines.add(".SS " + commandName);
+        manPageLines.add(escapeTroff(String.join(" ", commandSpec.usageMessage().description())));
+        for (var parameter : commandSpec.positionalParameters()) {
+            manPageLines.add(".TP");
+            manPageLines.add(".I " + escapeTroff(parameter.paramLabel()));
+            manPageLines.add(escapeTroff(String.join(" ", parameter.description())));
         }
-        for (var option : spec.options()) {
+        for (var option : commandSpec.options()) {
             if (!option.hidden()) {
-                page.add(".TP");
-                page.add(".B " + escapeTroff(names(option)));
-                page.add(escapeTroff(String.join(" ", option.description())));
+                manPageLines.add(".TP");
+                manPageLines.add(".B " + escapeTroff(optionSynopsis(option)));
+                manPageLines.add(escapeTroff(String.join(" ", option.description())));
             }
         }
-        var examples = Arrays.stream(spec.usageMessage().footer()).filter(it -> it.startsWith(" "));
-        page.addAll(List.of(".PP", ".nf"));
-        examples.map(ManualCommand::escapeTroff).forEach(page::add);
-        page.add(".fi");
+        var exampleLines =
+                Arrays.stream(commandSpec.usageMessage().footer()).filter(it -> it.startsWith(" "));
+        manPageLines.addAll(List.of(".PP", ".nf"));
+        exampleLines.map(ManualCommand::escapeTroff).forEach(manPageLines::add);
+        manPageLines.add(".fi");
     }
 
-    private static String names(OptionSpec option) {
-        var names = String.join(", ", option.names());
-        return option.arity().max() == 0 ? names : names + " " + option.paramLabel();
+    private static String optionSynopsis(OptionSpec option) {
+        var optionNames = String.join(", ", option.names());
+        return option.arity().max() == 0 ? optionNames : optionNames + " " + option.paramLabel();
     }
 
     /// Escapes a line for troff.
     private static String escapeTroff(String line) {
-        var escaped = line.replace("\\", "\\e").replace("-", "\\-");
-        return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;
+        var escapedLine = line.replace("\\", "\\e").replace("-", "\\-");
+        return escapedLine.startsWith(".") || escapedLine.startsWith("'")
+                ? "\\&" + escapedLine
+                : escapedLine;
     }
 }

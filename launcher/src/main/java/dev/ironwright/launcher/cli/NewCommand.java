@@ -3,9 +3,9 @@ package dev.ironwright.launcher.cli;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.Version;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.generator.project.NewProject;
@@ -23,14 +23,15 @@ import java.util.List;
 /// The `new` command, which creates a Maven project with a protocol, a seeded bug and a test.
 final class NewCommand implements Command {
 
-    private static final String ADVICE = "Choose another project name. Nothing was written.";
+    private static final String NAME_CONFLICT_ADVICE =
+            "Choose another project name. Nothing was written.";
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Writes a Maven project with a small protocol, a seeded bug and a test.",
-                        Options.list(
-                                Options.choice(
+                        OptionSpecs.listOf(
+                                OptionSpecs.choiceOption(
                                         "--template",
                                         Template.labels(),
                                         "messages: hosts that send each other messages;",
@@ -38,7 +39,7 @@ final class NewCommand implements Command {
                                         "paxos: agreement by a majority")),
                         List.of("new my-protocol", "new my-counter --template shared"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "1",
                                 "NAME",
@@ -47,49 +48,51 @@ final class NewCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
-        var folder = folder(parsedOptions.parameter(0).orElseThrow());
-        var template = Template.of(parsedOptions.choice("--template", Template.labels()));
-        var project = new NewProject(name(folder), template, Version.NUMBER);
-        requireEmptyOrAbsent(folder);
-        project.writeTo(folder);
-        console.print("Written to " + folder + ":");
+        var projectFolder = parseProjectFolder(parsedOptions.positionalArgument(0).orElseThrow());
+        var template = Template.of(parsedOptions.choiceValue("--template", Template.labels()));
+        var project = new NewProject(projectNameOf(projectFolder), template, Version.NUMBER);
+        requireEmptyOrAbsent(projectFolder);
+        project.writeTo(projectFolder);
+        console.print("Written to " + projectFolder + ":");
         project.texts().keySet().forEach(path -> console.print("  " + path));
         if (project.includesLibraries()) {
             console.print("  maven-repository/ (Ironwright's libraries)");
         }
         console.print("");
         console.print("Next:");
-        var source = folder.resolve(project.source()).toString();
-        console.print("  " + new CommandLineBuilder("check").parameter(source));
+        var protocolSourcePath = projectFolder.resolve(project.source()).toString();
+        console.print("  " + new CommandLineBuilder("check").addArgument(protocolSourcePath));
         console.print("  mvn test, in the project's folder and with JDK 25");
         return ExitCode.OK;
     }
 
-    private static Path folder(String name) {
+    private static Path parseProjectFolder(String folderName) {
         try {
-            return Path.of(name);
+            return Path.of(folderName);
         } catch (InvalidPathException e) {
-            throw Failure.refused("invalid folder name: " + e.getMessage());
+            throw CommandFailure.usageError("invalid folder name: " + e.getMessage());
         }
     }
 
-    private static ProjectName name(Path folder) {
+    private static ProjectName projectNameOf(Path projectFolder) {
         try {
             return ProjectName.of(
-                    String.valueOf(folder.toAbsolutePath().normalize().getFileName()));
+                    String.valueOf(projectFolder.toAbsolutePath().normalize().getFileName()));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void requireEmptyOrAbsent(Path folder) throws IOException {
-        if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw Failure.refused("a file with this name already exists: " + folder, ADVICE);
+    private static void requireEmptyOrAbsent(Path projectFolder) throws IOException {
+        if (Files.exists(projectFolder) && !Files.isDirectory(projectFolder)) {
+            throw CommandFailure.usageError(
+                    "a file with this name already exists: " + projectFolder, NAME_CONFLICT_ADVICE);
         }
-        if (Files.isDirectory(folder)) {
-            try (var files = Files.list(folder)) {
+        if (Files.isDirectory(projectFolder)) {
+            try (var files = Files.list(projectFolder)) {
                 if (files.findAny().isPresent()) {
-                    throw Failure.refused("the folder is not empty: " + folder, ADVICE);
+                    throw CommandFailure.usageError(
+                            "the folder is not empty: " + projectFolder, NAME_CONFLICT_ADVICE);
                 }
             }
         }

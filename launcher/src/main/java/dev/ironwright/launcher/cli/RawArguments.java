@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.cli;
 
-import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 
 import java.util.Arrays;
 import java.util.List;
@@ -8,30 +8,31 @@ import java.util.Optional;
 
 /// Extracts the output format and model name from unparsed arguments, so that even usage errors
 /// are reported in the requested format.
-record RawArguments(List<String> words) {
+record RawArguments(List<String> arguments) {
 
-    Format format() {
-        var formatIndex = words.indexOf("--format");
+    OutputFormat outputFormat() {
+        var formatIndex = arguments.indexOf("--format");
         var formatValue =
-                formatIndex >= 0 && formatIndex + 1 < words.size()
-                        ? words.get(formatIndex + 1)
+                formatIndex >= 0 && formatIndex + 1 < arguments.size()
+                        ? arguments.get(formatIndex + 1)
                         : "";
-        return Arrays.stream(Format.values())
-                .filter(format -> format == Format.JSON || format.isReport() && isCheck())
+        return Arrays.stream(OutputFormat.values())
                 .filter(format ->
-                        formatValue.equals(format.word())
-                                || words.contains("--format=" + format.word()))
+                        format == OutputFormat.JSON || format.isCiReport() && isCheckCommand())
+                .filter(format ->
+                        formatValue.equals(format.optionValue())
+                                || arguments.contains("--format=" + format.optionValue()))
                 .findFirst()
-                .orElse(Format.TEXT);
+                .orElse(OutputFormat.TEXT);
     }
 
     /// Returns true if the command is `check`, the only one that supports CI report formats.
-    private boolean isCheck() {
-        return words.getFirst().equals("check");
+    private boolean isCheckCommand() {
+        return arguments.getFirst().equals("check");
     }
 
     /// Returns the argument after the command name, unless it is an option.
-    Optional<String> model() {
-        return words.stream().skip(1).findFirst().filter(word -> !word.startsWith("-"));
+    Optional<String> modelName() {
+        return arguments.stream().skip(1).findFirst().filter(argument -> !argument.startsWith("-"));
     }
 }

@@ -2,15 +2,15 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.explorer.cluster.ClusterProvider;
-import dev.ironwright.explorer.cluster.Locations;
 import dev.ironwright.launcher.cli.check.CheckArguments;
 import dev.ironwright.launcher.cli.check.CheckCommand;
 import dev.ironwright.launcher.cli.check.CheckpointArguments;
 import dev.ironwright.launcher.cli.check.ClusterProcess;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -29,24 +29,27 @@ final class ResumeCommand implements Command {
     static final String SUMMARY = "Resumes a check from its checkpoint.";
 
     @Override
-    public CommandSpec spec() {
+    public CommandSpec commandSpec() {
         var options =
-                Options.list(
-                        Options.value("--memory", "SIZE", "overrides the saved memory limit"),
-                        Options.every(),
-                        Options.workers(),
-                        Options.value("--max-depth", "N", "overrides the saved depth limit"),
-                        Options.value("--max-states", "N", "overrides the saved state limit"),
-                        Options.value(
+                OptionSpecs.listOf(
+                        OptionSpecs.valueOption(
+                                "--memory", "SIZE", "overrides the saved memory limit"),
+                        OptionSpecs.checkpointIntervalOption(),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.valueOption(
+                                "--max-depth", "N", "overrides the saved depth limit"),
+                        OptionSpecs.valueOption(
+                                "--max-states", "N", "overrides the saved state limit"),
+                        OptionSpecs.valueOption(
                                 "--max-time",
                                 "TIME",
                                 "time limit, counted from when the search resumes"),
-                        Options.format(),
-                        Options.trace(),
+                        OptionSpecs.formatOption(),
+                        OptionSpecs.traceFileOption(),
                         OutputFile.forceOption(),
-                        Options.flag(
+                        OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"));
-        return Options.spec(
+        return OptionSpecs.commandSpec(
                         SUMMARY,
                         options,
                         List.of(
@@ -55,29 +58,37 @@ final class ResumeCommand implements Command {
                                 "resume saved",
                                 "resume saved --memory 16g --workers 8"))
                 .addPositional(
-                        Options.parameter(0, "1", "DIR", "the folder given to check --checkpoint"));
+                        OptionSpecs.positionalParameter(
+                                0, "1", "DIR", "the folder given to check --checkpoint"));
     }
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        var location = parsedOptions.parameter(0).orElseThrow();
-        if (Locations.isUrl(location) && ClusterProvider.find().isEmpty()) {
+        var checkpointLocation = parsedOptions.positionalArgument(0).orElseThrow();
+        if (CheckpointLocations.isUrl(checkpointLocation)
+                && ClusterProvider.findProvider().isEmpty()) {
             return new ClusterProcess(console).run("resume", parsedOptions);
         }
-        var folder = Locations.path(location);
-        var checkpoint = CheckpointFolder.read(folder);
-        var type = checkpoint.subject().getOrDefault("model", "");
+        var checkpointFolder = CheckpointLocations.toPath(checkpointLocation);
+        var checkpoint = CheckpointFolder.readManifest(checkpointFolder);
+        var modelTypeName = checkpoint.searchProperties().getOrDefault("model", "");
         var savedArguments =
-                CheckpointArguments.savedArguments(
-                        checkpoint.request(), type, parsedOptions.options());
-        var line = new CommandLine(Commands.specOf("check")).setOverwrittenOptionsAllowed(true);
+                CheckpointArguments.argumentsToResume(
+                        checkpoint.commandArguments(),
+                        modelTypeName,
+                        parsedOptions.valuesByOption());
+        var checkCommandLine =
+                new CommandLine(CommandDispatcher.commandSpecOf("check"))
+                        .setOverwrittenOptionsAllowed(true);
         var effectiveOptions =
-                new ParsedOptions(line.parseArgs(savedArguments.toArray(String[]::new)));
-        if (ClusterProcess.isNeeded(effectiveOptions)) {
+                new ParsedOptions(
+                        checkCommandLine.parseArgs(savedArguments.toArray(String[]::new)));
+        if (ClusterProcess.needsChildJvm(effectiveOptions)) {
             return new ClusterProcess(console).run("resume", parsedOptions, effectiveOptions);
         }
-        var request = CheckArguments.of(effectiveOptions);
-        var resumedRequest = request.resuming(folder, savedArguments, effectiveOptions);
+        var checkRequest = CheckArguments.of(effectiveOptions);
+        var resumedRequest =
+                checkRequest.resumingFrom(checkpointFolder, savedArguments, effectiveOptions);
         try {
             return CheckCommand.run(resumedRequest, effectiveOptions, console);
         } catch (CheckpointException e) {
@@ -92,7 +103,7 @@ final class ResumeCommand implements Command {
                                     + " search starts again.")
                             .formatted(savedArguments.getFirst()));
             return CheckCommand.run(
-                    request.restarting(folder, savedArguments, effectiveOptions),
+                    checkRequest.restartingIn(checkpointFolder, savedArguments, effectiveOptions),
                     effectiveOptions,
                     console);
         }

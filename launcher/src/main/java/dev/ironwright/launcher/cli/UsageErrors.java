@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.cli;
 
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
@@ -16,65 +16,71 @@ final class UsageErrors {
 
     private UsageErrors() {}
 
-    static Failure unknownCommandError(String name) {
+    static CommandFailure unknownCommandError(String unknownName) {
         var message =
                 "no such command: %s; choose from %s"
-                        .formatted(name, String.join(", ", Commands.names()));
-        if (name.startsWith("-")) {
-            return Failure.refused(
-                    "expected a command before the option " + name,
-                    "Try ./ironwright check MODEL " + name + ", or ./ironwright --help.");
+                        .formatted(
+                                unknownName, String.join(", ", CommandDispatcher.commandNames()));
+        if (unknownName.startsWith("-")) {
+            return CommandFailure.usageError(
+                    "expected a command before the option " + unknownName,
+                    "Try ./ironwright check MODEL " + unknownName + ", or ./ironwright --help.");
         }
-        if (isModel(name)) {
-            return Failure.refused(message, "Did you mean ./ironwright check " + name + "?");
+        if (looksLikeModel(unknownName)) {
+            return CommandFailure.usageError(
+                    message, "Did you mean ./ironwright check " + unknownName + "?");
         }
-        if (isScenario(name)) {
-            return Failure.refused(message, "Did you mean ./ironwright scenario " + name + "?");
+        if (looksLikeScenario(unknownName)) {
+            return CommandFailure.usageError(
+                    message, "Did you mean ./ironwright scenario " + unknownName + "?");
         }
-        return ClosestName.to(name, Commands.names())
+        return ClosestName.findClosest(unknownName, CommandDispatcher.commandNames())
                 .map(suggestion ->
-                        Failure.refused(message, "Did you mean ./ironwright " + suggestion + "?"))
+                        CommandFailure.usageError(
+                                message, "Did you mean ./ironwright " + suggestion + "?"))
                 .orElseGet(() ->
-                        Failure.refused(
+                        CommandFailure.usageError(
                                 message,
                                 "Run ./ironwright --help for a description of each command."));
     }
 
-    private static boolean isModel(String name) {
-        return name.endsWith(".java")
-                || name.endsWith(".jar")
-                || Library.builtIn().entry(name.replaceFirst(":.*", "")).isPresent();
+    private static boolean looksLikeModel(String unknownName) {
+        return unknownName.endsWith(".java")
+                || unknownName.endsWith(".jar")
+                || Library.builtIn().entry(unknownName.replaceFirst(":.*", "")).isPresent();
     }
 
-    private static boolean isScenario(String name) {
-        return name.endsWith(".scenario")
-                || ScenarioChoice.builtIn().stream().anyMatch(each -> each.name().equals(name));
+    private static boolean looksLikeScenario(String unknownName) {
+        return unknownName.endsWith(".scenario")
+                || ScenarioChoice.builtInScenarios().stream()
+                        .anyMatch(builtInScenario -> builtInScenario.name().equals(unknownName));
     }
 
     /// Returns the failure for a command whose arguments cannot be parsed.
-    static Failure of(String command, ParameterException exception) {
-        var help = "./ironwright " + command + " --help explains the options.";
-        if (exception instanceof UnmatchedArgumentException unmatched) {
-            var argument = unmatched.getUnmatched().getFirst();
+    static CommandFailure fromParseError(String commandName, ParameterException exception) {
+        var helpHint = "./ironwright " + commandName + " --help explains the options.";
+        if (exception instanceof UnmatchedArgumentException unmatchedException) {
+            var argument = unmatchedException.getUnmatched().getFirst();
             return argument.startsWith("-")
-                    ? noSuchOption(command, argument, optionsOf(exception))
-                    : Failure.refused(
-                            "too many arguments for %s: %s".formatted(command, argument), help);
+                    ? unknownOptionError(commandName, argument, visibleOptionNames(exception))
+                    : CommandFailure.usageError(
+                            "too many arguments for %s: %s".formatted(commandName, argument),
+                            helpHint);
         }
-        return Failure.refused(String.valueOf(exception.getMessage()), help);
+        return CommandFailure.usageError(String.valueOf(exception.getMessage()), helpHint);
     }
 
-    private static Failure noSuchOption(
-            String command, String argument, Collection<String> options) {
-        var name = argument.replaceFirst("=.*", "");
-        return Failure.refused(
-                "the %s command has no option %s".formatted(command, name),
-                ClosestName.to(name, options)
+    private static CommandFailure unknownOptionError(
+            String commandName, String argument, Collection<String> knownOptionNames) {
+        var unknownName = argument.replaceFirst("=.*", "");
+        return CommandFailure.usageError(
+                "the %s command has no option %s".formatted(commandName, unknownName),
+                ClosestName.findClosest(unknownName, knownOptionNames)
                         .map(suggestion -> "Did you mean " + suggestion + "?")
-                        .orElse("./ironwright " + command + " --help explains the options."));
+                        .orElse("./ironwright " + commandName + " --help explains the options."));
     }
 
-    private static Collection<String> optionsOf(ParameterException exception) {
+    private static Collection<String> visibleOptionNames(ParameterException exception) {
         return exception.getCommandLine().getCommandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .flatMap(option -> Stream.of(option.names()))

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessEnvironment;
@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 /// The `window` command, which opens the graphical workbench. No other command loads JavaFX.
 final class WindowCommand implements Command {
 
-    private static final String HUNT = "--hunt";
+    private static final String HUNT_OPTION = "--hunt";
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Opens the workbench window. This is the default command.",
-                        Options.list(
-                                Options.flag(
-                                        HUNT,
+                        OptionSpecs.listOf(
+                                OptionSpecs.flagOption(
+                                        HUNT_OPTION,
                                         "exercise mode: hides counterexamples, so you"
                                                 + " find the bug yourself")),
                         List.of(
@@ -37,13 +37,13 @@ final class WindowCommand implements Command {
                                 "window MyProtocol.java steps",
                                 "window paxos:forgets-vote --hunt"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "0..1",
-                                Options.MODEL,
+                                OptionSpecs.MODEL_LABEL,
                                 "a .java file, built-in protocol, trace or scenario to open"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "0..1",
                                 "DIR",
@@ -52,21 +52,22 @@ final class WindowCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        return open(
+        return openWindow(
                 Stream.of(
-                                options.parameter(0).stream(),
-                                options.parameter(1).stream(),
+                                options.positionalArgument(0).stream(),
+                                options.positionalArgument(1).stream(),
                                 options
-                                        .text(ClassPathOption.NAME)
+                                        .stringValue(ClassPathOption.NAME)
                                         .map(_ ->
                                                 ClassPathOption.NAME
                                                         + "="
-                                                        + ClassPathOption.absolute(options))
+                                                        + ClassPathOption.absoluteClassPath(
+                                                                options))
                                         .stream(),
-                                options.has(HUNT)
-                                        ? Stream.of(HUNT + "=true")
+                                options.hasOption(HUNT_OPTION)
+                                        ? Stream.of(HUNT_OPTION + "=true")
                                         : Stream.<String>empty())
-                        .flatMap(each -> each)
+                        .flatMap(argumentStream -> argumentStream)
                         .toList(),
                 console);
     }
@@ -74,8 +75,9 @@ final class WindowCommand implements Command {
     /// Opens the window and returns when it is closed.
     ///
     /// @param arguments the arguments for [WorkbenchApp]
-    static ExitCode open(List<String> arguments, Console console) {
-        if (console.processEnvironment().display() == ProcessEnvironment.Display.MISSING) {
+    static ExitCode openWindow(List<String> arguments, Console console) {
+        if (console.processEnvironment().display()
+                == ProcessEnvironment.DisplayAvailability.MISSING) {
             return reportCannotOpen(missingDisplayMessage(console.processEnvironment()), console);
         }
         try {
@@ -86,41 +88,43 @@ final class WindowCommand implements Command {
             if (!isJavaFxStartupFailure(cause)) {
                 throw e;
             }
-            return reportCannotOpen(withoutToolkit(String.valueOf(cause.getMessage())), console);
+            return reportCannotOpen(
+                    toolkitFailureMessage(String.valueOf(cause.getMessage())), console);
         }
     }
 
     /// Returns true if JavaFX threw the exception because it cannot open the display or load
     /// its libraries.
     static boolean isJavaFxStartupFailure(Throwable exception) {
-        var frames = exception.getStackTrace();
-        var throwingClass = frames.length == 0 ? "" : frames[0].getClassName();
+        var stackFrames = exception.getStackTrace();
+        var throwingClassName = stackFrames.length == 0 ? "" : stackFrames[0].getClassName();
         return exception instanceof UnsatisfiedLinkError
-                || throwingClass.startsWith("com.sun.glass.")
-                || throwingClass.startsWith("com.sun.prism.")
-                || throwingClass.startsWith("com.sun.javafx.tk.");
+                || throwingClassName.startsWith("com.sun.glass.")
+                || throwingClassName.startsWith("com.sun.prism.")
+                || throwingClassName.startsWith("com.sun.javafx.tk.");
     }
 
     private static String missingDisplayMessage(ProcessEnvironment environment) {
-        return environment.environment().getOrDefault("WAYLAND_DISPLAY", "").isEmpty()
+        return environment.environmentVariables().getOrDefault("WAYLAND_DISPLAY", "").isEmpty()
                 ? "There is no display to open the window on: DISPLAY is not set."
                 : "The window requires an X11 display, but only Wayland is available:"
                         + " install Xwayland and set DISPLAY, such as DISPLAY=:0.";
     }
 
     /// @param reason the message of JavaFX's exception
-    static String withoutToolkit(String reason) {
-        var prefix = "The window cannot be opened: " + reason.replaceAll("\\.+$", "") + ". ";
+    static String toolkitFailureMessage(String reason) {
+        var messagePrefix = "The window cannot be opened: " + reason.replaceAll("\\.+$", "") + ". ";
         if (reason.contains("DISPLAY")) {
-            return prefix + "Set DISPLAY to an X server that you can access, such as DISPLAY=:0.";
+            return messagePrefix
+                    + "Set DISPLAY to an X server that you can access, such as DISPLAY=:0.";
         }
-        return prefix
+        return messagePrefix
                 + "On Linux, the window requires GTK 3: install libgtk-3-0 (Debian,"
                 + " Ubuntu) or gtk3 (Fedora, Arch).";
     }
 
     private static ExitCode reportCannotOpen(String reason, Console console) {
-        console.printErr(LineWrapper.fold(reason, "  "));
+        console.printErr(LineWrapper.wrap(reason, "  "));
         console.printErr(
                 List.of(
                         "These commands need no window:",

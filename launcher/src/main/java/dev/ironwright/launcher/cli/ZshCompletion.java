@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Generates the completion script for zsh, which cannot run picocli's bash script.
-record ZshCompletion(Map<String, CommandSpec> commands) {
+record ZshCompletion(Map<String, CommandSpec> commandSpecsByName) {
 
-    private static final List<String> END =
+    private static final List<String> SCRIPT_FOOTER =
             List.of(
                     "  esac",
                     "}",
@@ -24,63 +24,78 @@ record ZshCompletion(Map<String, CommandSpec> commands) {
                     "  compdef _ironwright ironwright",
                     "fi");
 
-    List<String> lines() {
+    List<String> scriptLines() {
         var lines = new ArrayList<>(List.of("#compdef ironwright", "_ironwright() {"));
         lines.add("  local -a commands=(");
-        commands.forEach((name, spec) ->
-                lines.add("    " + quoted(name + ":" + spec.usageMessage().description()[0])));
+        commandSpecsByName.forEach((commandName, commandSpec) ->
+                lines.add(
+                        "    "
+                                + quoted(
+                                        commandName
+                                                + ":"
+                                                + commandSpec.usageMessage().description()[0])));
         lines.add("  )");
         lines.add("  if (( CURRENT == 2 )); then _describe command commands; return; fi");
         lines.add("  shift words; (( CURRENT-- ))");
         lines.add("  case $words[1] in");
-        commands.forEach((name, spec) -> {
-            lines.add("  " + name + ") _arguments " + arguments(spec) + " ;;");
+        commandSpecsByName.forEach((commandName, commandSpec) -> {
+            lines.add("  " + commandName + ") _arguments " + argumentRules(commandSpec) + " ;;");
         });
-        lines.addAll(END);
+        lines.addAll(SCRIPT_FOOTER);
         return lines;
     }
 
-    private static String arguments(CommandSpec spec) {
-        var arguments = new ArrayList<String>();
-        for (var option : spec.options()) {
+    private static String argumentRules(CommandSpec commandSpec) {
+        var argumentRules = new ArrayList<String>();
+        for (var option : commandSpec.options()) {
             if (!option.hidden()) {
-                arguments.add(option(option));
+                argumentRules.add(optionRule(option));
             }
         }
-        spec.positionalParameters().forEach(parameter -> arguments.add(parameter(parameter)));
-        return arguments.stream().map(ZshCompletion::quoted).collect(joining(" "));
+        commandSpec
+                .positionalParameters()
+                .forEach(parameter -> argumentRules.add(positionalRule(parameter)));
+        return argumentRules.stream().map(ZshCompletion::quoted).collect(joining(" "));
     }
 
-    private static String option(OptionSpec option) {
+    private static String optionRule(OptionSpec option) {
         var repeatMarker = option.isMultiValue() ? "*" : "";
-        var description = "[" + escaped(String.join(" ", option.description())) + "]";
+        var description = "[" + escapeForZsh(String.join(" ", option.description())) + "]";
         if (option.arity().max() == 0) {
             return repeatMarker + option.longestName() + description;
         }
-        var values = option.completionCandidates();
-        var label = option.paramLabel();
-        var files = label.startsWith("FILE") || label.equals("DIR") ? "_files" : " ";
+        var completionCandidates = option.completionCandidates();
+        var parameterLabel = option.paramLabel();
+        var fileCompletionAction =
+                parameterLabel.startsWith("FILE") || parameterLabel.equals("DIR") ? "_files" : " ";
         return "%s%s=%s:%s:%s"
                 .formatted(
                         repeatMarker,
                         option.longestName(),
                         description,
-                        escaped(label),
-                        values == null ? files : "(" + String.join(" ", values) + ")");
+                        escapeForZsh(parameterLabel),
+                        completionCandidates == null
+                                ? fileCompletionAction
+                                : "(" + String.join(" ", completionCandidates) + ")");
     }
 
     /// Returns the zsh completion rule (in `_arguments` syntax) for a positional parameter.
     /// The rule offers the parameter's known values. It also offers file names, unless the
     /// parameter accepts only fixed values.
-    private static String parameter(PositionalParamSpec parameter) {
+    private static String positionalRule(PositionalParamSpec parameter) {
         var candidates = parameter.completionCandidates();
-        var addCandidates =
+        var compaddCommand =
                 candidates == null ? "" : "compadd -- " + String.join(" ", candidates) + "; ";
-        var files = parameter.paramLabel().contains("|") ? "" : "_files ";
-        return "*:" + escaped(parameter.paramLabel()) + ":{ " + addCandidates + files + "}";
+        var fileCompletionAction = parameter.paramLabel().contains("|") ? "" : "_files ";
+        return "*:"
+                + escapeForZsh(parameter.paramLabel())
+                + ":{ "
+                + compaddCommand
+                + fileCompletionAction
+                + "}";
     }
 
-    private static String escaped(String text) {
+    private static String escapeForZsh(String text) {
         return text.replaceAll("[\\\\:\\[\\]]", "\\\\$0");
     }
 

@@ -1,4 +1,4 @@
-/// The subcommands, their options and their exit codes. [Commands] dispatches to them, and
+/// The subcommands, their options and their exit codes. [CommandDispatcher] dispatches to them, and
 /// constructs only the requested command to keep start-up fast.
 @NullMarked
 package dev.ironwright.launcher.cli;

@@ -1,13 +1,13 @@
 package dev.ironwright.launcher.console;
 
-import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.ERR;
-import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.OUT;
+import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.ERR;
+import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.OUT;
 
-import dev.ironwright.invariants.options.Program;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.options.ProgramName;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.ControlCharacters;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 
 import java.io.PrintStream;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
 public record Console(PrintStream out, PrintStream err, ProcessEnvironment processEnvironment) {
 
     /// Returns the colours for standard output.
-    public AnsiStyle style() {
+    public AnsiStyle outStyle() {
         return processEnvironment.style(OUT);
     }
 
@@ -32,7 +32,9 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment proce
 
     /// Prints a line of the result.
     public void print(String line) {
-        out.println(ControlCharacters.text(Program.named(line), style()));
+        out.println(
+                ControlCharacters.escapeInText(
+                        ProgramName.substituteCommandName(line), outStyle()));
     }
 
     /// Prints lines of the result.
@@ -41,13 +43,15 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment proce
     }
 
     /// Prints a report to standard output.
-    public void print(Document document) {
-        print(new DocumentText(style()).lines(document));
+    public void print(ReportDocument document) {
+        print(new DocumentTextRenderer(outStyle()).renderLines(document));
     }
 
     /// Prints a diagnostic line to standard error.
     public void printErr(String line) {
-        err.println(ControlCharacters.text(Program.named(line), errStyle()));
+        err.println(
+                ControlCharacters.escapeInText(
+                        ProgramName.substituteCommandName(line), errStyle()));
     }
 
     /// Prints diagnostic lines to standard error.

@@ -10,60 +10,65 @@ import java.util.Set;
 
 /// The process's environment variables, terminals and display.
 ///
-/// @param terminals the streams that are connected to a terminal
+/// @param terminalStreams the streams that are connected to a terminal
 public record ProcessEnvironment(
-        Map<String, String> environment, Set<Stream> terminals, Display display) {
+        Map<String, String> environmentVariables,
+        Set<StandardStream> terminalStreams,
+        DisplayAvailability display) {
 
     /// Whether a graphical display is available.
-    public enum Display {
+    public enum DisplayAvailability {
         THERE,
         MISSING;
 
         /// Checks for X11 on Linux, and assumes a display on other systems.
-        static Display of(Map<String, String> environment, String system, String platform) {
-            var hasDisplayVariable = !environment.getOrDefault("DISPLAY", "").isEmpty();
+        static DisplayAvailability of(
+                Map<String, String> environmentVariables, String osName, String glassPlatform) {
+            var hasDisplayVariable = !environmentVariables.getOrDefault("DISPLAY", "").isEmpty();
             var hasDisplay =
                     hasDisplayVariable
-                            || !system.startsWith("Linux")
-                            || platform.equals("Headless");
+                            || !osName.startsWith("Linux")
+                            || glassPlatform.equals("Headless");
             return hasDisplay ? THERE : MISSING;
         }
     }
 
     /// Standard output or standard error.
-    public enum Stream {
+    public enum StandardStream {
         OUT(1),
         ERR(2);
 
-        private final int descriptor;
+        private final int fileDescriptor;
 
-        Stream(int descriptor) {
-            this.descriptor = descriptor;
+        StandardStream(int fileDescriptor) {
+            this.fileDescriptor = fileDescriptor;
         }
     }
 
     public ProcessEnvironment {
-        environment = Map.copyOf(environment);
-        terminals = Set.copyOf(terminals);
+        environmentVariables = Map.copyOf(environmentVariables);
+        terminalStreams = Set.copyOf(terminalStreams);
     }
 
     /// Returns an environment without terminals, variables or a display, as in a test.
     public static ProcessEnvironment withoutTerminal() {
-        return new ProcessEnvironment(Map.of(), Set.of(), Display.MISSING);
+        return new ProcessEnvironment(Map.of(), Set.of(), DisplayAvailability.MISSING);
     }
 
     /// Returns the environment of this process.
-    public static ProcessEnvironment ofProcess() {
-        var out = Stream.OUT;
-        var err = Stream.ERR;
-        var terminals =
+    public static ProcessEnvironment ofCurrentProcess() {
+        var out = StandardStream.OUT;
+        var err = StandardStream.ERR;
+        var terminalStreams =
                 isTerminal(out)
                         ? isTerminal(err) ? Set.of(out, err) : Set.of(out)
-                        : isTerminal(err) ? Set.of(err) : Set.<Stream>of();
-        var system = System.getProperty("os.name", "");
-        var platform = System.getProperty("glass.platform", "");
+                        : isTerminal(err) ? Set.of(err) : Set.<StandardStream>of();
+        var osName = System.getProperty("os.name", "");
+        var glassPlatform = System.getProperty("glass.platform", "");
         return new ProcessEnvironment(
-                System.getenv(), terminals, Display.of(System.getenv(), system, platform));
+                System.getenv(),
+                terminalStreams,
+                DisplayAvailability.of(System.getenv(), osName, glassPlatform));
     }
 
     /// Returns true if the stream is connected to a terminal. Reads `/proc` on Linux, because
@@ -71,14 +76,14 @@ public record ProcessEnvironment(
     ///
     /// Unlike JDK 22 to 24, JDK 25 returns a null console if there is no terminal.
     @SuppressWarnings("SystemConsoleNull")
-    private static boolean isTerminal(Stream stream) {
-        var link = Path.of("/proc/self/fd/" + stream.descriptor);
+    private static boolean isTerminal(StandardStream stream) {
+        var descriptorLink = Path.of("/proc/self/fd/" + stream.fileDescriptor);
         try {
-            if (Files.isSymbolicLink(link)) {
-                var target = Files.readSymbolicLink(link).toString();
-                return target.startsWith("/dev/pts/")
-                        || target.startsWith("/dev/tty")
-                        || target.equals("/dev/console");
+            if (Files.isSymbolicLink(descriptorLink)) {
+                var linkTarget = Files.readSymbolicLink(descriptorLink).toString();
+                return linkTarget.startsWith("/dev/pts/")
+                        || linkTarget.startsWith("/dev/tty")
+                        || linkTarget.equals("/dev/console");
             }
         } catch (IOException _) {
             // The link is unreadable, so fall back to the JDK's console.
@@ -88,25 +93,25 @@ public record ProcessEnvironment(
     }
 
     /// Returns whether the stream is connected to a terminal.
-    public boolean hasTerminal(Stream stream) {
-        return terminals.contains(stream);
+    public boolean hasTerminal(StandardStream stream) {
+        return terminalStreams.contains(stream);
     }
 
     /// Returns true if the terminal supports neither cursor movement nor colours.
-    public boolean isDumb() {
-        return "dumb".equals(environment.get("TERM"));
+    public boolean isDumbTerminal() {
+        return "dumb".equals(environmentVariables.get("TERM"));
     }
 
     /// Returns whether to print stack traces for internal errors.
     public boolean isDebugEnabled() {
-        return !environment.getOrDefault("IRONWRIGHT_DEBUG", "").isEmpty();
+        return !environmentVariables.getOrDefault("IRONWRIGHT_DEBUG", "").isEmpty();
     }
 
     /// Returns the colours for a stream: none if it is redirected or the user disabled them.
-    public AnsiStyle style(Stream stream) {
+    public AnsiStyle style(StandardStream stream) {
         var isColourDisabled =
-                !environment.getOrDefault("NO_COLOR", "").isEmpty()
-                        || isDumb()
+                !environmentVariables.getOrDefault("NO_COLOR", "").isEmpty()
+                        || isDumbTerminal()
                         || !hasTerminal(stream);
         return isColourDisabled ? AnsiStyle.NONE : AnsiStyle.ANSI;
     }

@@ -10,22 +10,22 @@ import java.util.regex.Pattern;
 public final class ProcessOutput extends OutputStream {
 
     /// Matches the message of a closed pipe, whose wording depends on the operating system.
-    private static final Pattern CLOSED_PIPE = Pattern.compile("(?i)pipe");
+    private static final Pattern CLOSED_PIPE_MESSAGE = Pattern.compile("(?i)pipe");
 
-    private final OutputStream target;
+    private final OutputStream delegate;
     private boolean hasWritten;
     private boolean pipeClosed;
-    private @Nullable Thread owner;
+    private @Nullable Thread reservingThread;
 
-    public ProcessOutput(OutputStream target) {
-        this.target = target;
+    public ProcessOutput(OutputStream delegate) {
+        this.delegate = delegate;
     }
 
     /// Reserves the stream for the current thread, and returns true, unless output has already
     /// been written.
-    public synchronized boolean claim() {
+    public synchronized boolean reserveIfUnwritten() {
         if (!hasWritten) {
-            owner = Thread.currentThread();
+            reservingThread = Thread.currentThread();
         }
         return !hasWritten;
     }
@@ -38,30 +38,30 @@ public final class ProcessOutput extends OutputStream {
     @Override
     @SuppressWarnings("ReferenceEquality") // a thread is only itself
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
-        if (owner == null || owner.equals(Thread.currentThread())) {
+        if (reservingThread == null || reservingThread.equals(Thread.currentThread())) {
             hasWritten = true;
-            ignoreClosedPipe(() -> target.write(bytes, offset, length));
+            ignoreClosedPipe(() -> delegate.write(bytes, offset, length));
         }
     }
 
     @Override
     public synchronized void flush() throws IOException {
-        ignoreClosedPipe(target::flush);
+        ignoreClosedPipe(delegate::flush);
     }
 
     @FunctionalInterface
-    private interface Writing {
+    private interface WriteOperation {
         void run() throws IOException;
     }
 
-    private void ignoreClosedPipe(Writing writing) throws IOException {
+    private void ignoreClosedPipe(WriteOperation writeOperation) throws IOException {
         if (pipeClosed) {
             return;
         }
         try {
-            writing.run();
+            writeOperation.run();
         } catch (IOException e) {
-            pipeClosed = CLOSED_PIPE.matcher(String.valueOf(e.getMessage())).find();
+            pipeClosed = CLOSED_PIPE_MESSAGE.matcher(String.valueOf(e.getMessage())).find();
             if (!pipeClosed) {
                 throw e;
             }

@@ -13,44 +13,45 @@ public final class ProgressLine {
     private static final String CLEAR_LINE = "\r\033[K";
 
     /// Truncates long lines, because a wrapped line cannot be overwritten.
-    private static final String WITHOUT_WRAPPING = "\033[?7l";
+    private static final String DISABLE_LINE_WRAP = "\033[?7l";
 
-    private static final String WITH_WRAPPING = "\033[?7h";
+    private static final String ENABLE_LINE_WRAP = "\033[?7h";
 
     private final Console console;
-    private final boolean inPlace;
-    private final LongSupplier nanoTime;
+    private final boolean updatesInPlace;
+    private final LongSupplier nanoClock;
     private long lastUpdateNanos;
     private boolean isVisible;
 
-    public ProgressLine(Console console, LongSupplier nanoTime) {
+    public ProgressLine(Console console, LongSupplier nanoClock) {
         this.console = console;
-        this.inPlace =
-                console.processEnvironment().hasTerminal(ProcessEnvironment.Stream.ERR)
-                        && !console.processEnvironment().isDumb();
-        this.nanoTime = nanoTime;
-        this.lastUpdateNanos = nanoTime.getAsLong();
+        this.updatesInPlace =
+                console.processEnvironment().hasTerminal(ProcessEnvironment.StandardStream.ERR)
+                        && !console.processEnvironment().isDumbTerminal();
+        this.nanoClock = nanoClock;
+        this.lastUpdateNanos = nanoClock.getAsLong();
     }
 
     /// Shows the line, unless the previous update was too recent.
-    public synchronized void print(Supplier<String> line) {
-        var now = nanoTime.getAsLong();
-        var interval = inPlace ? TERMINAL_INTERVAL : LOG_INTERVAL;
-        if (Duration.ofNanos(now - lastUpdateNanos).compareTo(interval) < 0) {
+    public synchronized void print(Supplier<String> lineSupplier) {
+        var nowNanos = nanoClock.getAsLong();
+        var minUpdateInterval = updatesInPlace ? TERMINAL_INTERVAL : LOG_INTERVAL;
+        if (Duration.ofNanos(nowNanos - lastUpdateNanos).compareTo(minUpdateInterval) < 0) {
             return;
         }
-        lastUpdateNanos = now;
-        if (inPlace) {
-            console.err().print(CLEAR_LINE + WITHOUT_WRAPPING + line.get() + WITH_WRAPPING);
+        lastUpdateNanos = nowNanos;
+        if (updatesInPlace) {
+            console.err()
+                    .print(CLEAR_LINE + DISABLE_LINE_WRAP + lineSupplier.get() + ENABLE_LINE_WRAP);
             console.err().flush();
             isVisible = true;
         } else {
-            console.printErr(line.get());
+            console.printErr(lineSupplier.get());
         }
     }
 
     /// Erases the progress line.
-    public synchronized void done() {
+    public synchronized void erase() {
         if (isVisible) {
             console.err().print(CLEAR_LINE);
             console.err().flush();

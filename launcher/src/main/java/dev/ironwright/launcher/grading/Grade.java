@@ -6,28 +6,32 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// The grade of a student's submission, with one outcome for each level of the lab.
-public record Grade(Lab lab, Submission submission, List<Outcome> outcomes, Duration time) {
+public record Grade(
+        CourseLab lab,
+        Submission submission,
+        List<LevelOutcome> levelOutcomes,
+        Duration gradingTime) {
 
     public Grade {
-        outcomes = List.copyOf(outcomes);
+        levelOutcomes = List.copyOf(levelOutcomes);
     }
 
     /// Returns the remarks on the submission's files and lateness, one per line.
-    public List<String> notes() {
-        var notes = new ArrayList<>(FileReport.lines(submission.reports()));
-        if (submission.author().late()) {
+    public List<String> submissionNotes() {
+        var notes = new ArrayList<>(UploadReport.summaryLines(submission.uploadReports()));
+        if (submission.author().submittedLate()) {
             notes.addFirst("Submitted late");
         }
         return notes;
     }
 
     /// Returns the points earned in the level with the given index.
-    public int points(int level) {
-        return outcomes.get(level).of(lab.levels().get(level).points());
+    public int pointsForLevel(int levelIndex) {
+        return levelOutcomes.get(levelIndex).earnedPoints(lab.levels().get(levelIndex).maxPoints());
     }
 
     /// Returns the total points earned.
-    public int points() {
-        return IntStream.range(0, outcomes.size()).map(this::points).sum();
+    public int totalPoints() {
+        return IntStream.range(0, levelOutcomes.size()).map(this::pointsForLevel).sum();
     }
 }

@@ -54,60 +54,61 @@ public record GradeJson(
         return new GradeJson(
                 submission.name(),
                 submission.author().id(),
-                submission.author().late(),
-                grade.points(),
-                grade.lab().points(),
-                Json.seconds(grade.time()),
+                submission.author().submittedLate(),
+                grade.totalPoints(),
+                grade.lab().totalPoints(),
+                Json.toSeconds(grade.gradingTime()),
                 levelIndexes(grade).mapToObj(i -> levelResult(grade, i)).toList(),
-                submission.reports().stream().map(GradeJson::fileStatus).toList());
+                submission.uploadReports().stream().map(GradeJson::fileStatus).toList());
     }
 
-    public static ClassResults of(Lab lab, List<Grade> grades, List<FileReport> unassigned) {
+    public static ClassResults of(
+            CourseLab lab, List<Grade> grades, List<UploadReport> unassignedFiles) {
         return new ClassResults(
                 lab.title(),
-                lab.points(),
+                lab.totalPoints(),
                 grades.stream().map(GradeJson::of).toList(),
-                unassigned.stream().map(GradeJson::fileStatus).toList());
+                unassignedFiles.stream().map(GradeJson::fileStatus).toList());
     }
 
-    public static GradescopeResults gradescope(Grade grade) {
-        var warnings = FileReport.warnings(grade.submission().reports());
+    public static GradescopeResults gradescopeResults(Grade grade) {
+        var warnings = UploadReport.warnings(grade.submission().uploadReports());
         return new GradescopeResults(
-                grade.points(),
-                grade.time().toSeconds(),
+                grade.totalPoints(),
+                grade.gradingTime().toSeconds(),
                 warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", warnings)),
                 levelIndexes(grade).mapToObj(i -> gradescopeLevel(grade, i)).toList());
     }
 
     private static IntStream levelIndexes(Grade grade) {
-        return IntStream.range(0, grade.outcomes().size());
+        return IntStream.range(0, grade.levelOutcomes().size());
     }
 
-    private static FileStatus fileStatus(FileReport report) {
+    private static FileStatus fileStatus(UploadReport report) {
         return new FileStatus(
                 report.path(), report.status().name().toLowerCase(Locale.ROOT), report.note());
     }
 
-    private static LevelResult levelResult(Grade grade, int index) {
-        var level = grade.lab().levels().get(index);
-        var outcome = grade.outcomes().get(index);
+    private static LevelResult levelResult(Grade grade, int levelIndex) {
+        var level = grade.lab().levels().get(levelIndex);
+        var outcome = grade.levelOutcomes().get(levelIndex);
         return new LevelResult(
                 level.name(),
-                grade.points(index),
-                level.points(),
-                level.hidden(),
+                grade.pointsForLevel(levelIndex),
+                level.maxPoints(),
+                level.usesHiddenClaims(),
                 outcome.verdict(),
                 outcome.message(),
                 outcome.hint(),
                 outcome.detail());
     }
 
-    private static GradescopeLevel gradescopeLevel(Grade grade, int index) {
-        var level = grade.lab().levels().get(index);
+    private static GradescopeLevel gradescopeLevel(Grade grade, int levelIndex) {
+        var level = grade.lab().levels().get(levelIndex);
         return new GradescopeLevel(
                 level.name(),
-                grade.points(index),
-                level.points(),
-                String.join("\n", grade.outcomes().get(index).lines()));
+                grade.pointsForLevel(levelIndex),
+                level.maxPoints(),
+                String.join("\n", grade.levelOutcomes().get(levelIndex).feedbackLines()));
     }
 }

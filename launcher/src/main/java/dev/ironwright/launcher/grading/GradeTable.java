@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.grading;
 
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.launcher.ci.Finding;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.launcher.ci.CiFinding;
 import dev.ironwright.launcher.ci.JUnitXml;
 
 import java.util.ArrayList;
@@ -12,108 +12,119 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Formats the grades of all students as text, CSV or JUnit XML.
-public record GradeTable(Lab lab, List<Grade> grades) {
+public record GradeTable(CourseLab lab, List<Grade> grades) {
 
     public GradeTable {
         grades = List.copyOf(grades);
     }
 
     /// Returns a line with the submission's points, followed by the notes on its files.
-    public static List<String> lines(Grade grade) {
-        var notes = grade.notes().stream().map(note -> " ".repeat(16) + note);
-        return Stream.concat(Stream.of(line(grade)), notes).toList();
+    public static List<String> scoreLineWithNotes(Grade grade) {
+        var notes = grade.submissionNotes().stream().map(note -> " ".repeat(16) + note);
+        return Stream.concat(Stream.of(scoreLine(grade)), notes).toList();
     }
 
-    private static String line(Grade grade) {
-        var line =
+    private static String scoreLine(Grade grade) {
+        var scoreLine =
                 "%4d of %3d   %s"
-                        .formatted(grade.points(), grade.lab().points(), grade.submission().name());
-        return firstFailed(grade).map(why -> line + ": " + why).orElse(line);
+                        .formatted(
+                                grade.totalPoints(),
+                                grade.lab().totalPoints(),
+                                grade.submission().name());
+        return firstFailureMessage(grade)
+                .map(failureMessage -> scoreLine + ": " + failureMessage)
+                .orElse(scoreLine);
     }
 
     /// Returns the file counts, the pass count of each level, and the average.
     ///
-    /// @param unassigned the files that belong to no submission
-    public List<String> summary(List<FileReport> unassigned) {
-        var lines = new ArrayList<>(List.of(fileCounts(unassigned), ""));
+    /// @param unassignedFiles the files that belong to no submission
+    public List<String> summaryLines(List<UploadReport> unassignedFiles) {
+        var lines = new ArrayList<>(List.of(fileCountsSentence(unassignedFiles), ""));
         for (int i = 0; i < lab.levels().size(); i++) {
-            int level = i;
+            int levelIndex = i;
             long passedCount =
-                    grades.stream().filter(each -> each.outcomes().get(level).passed()).count();
+                    grades.stream()
+                            .filter(grade -> grade.levelOutcomes().get(levelIndex).hasPassed())
+                            .count();
             lines.add(
                     "%4d of %3d passed   %s"
                             .formatted(passedCount, grades.size(), lab.levels().get(i).name()));
         }
-        var average = grades.stream().mapToInt(Grade::points).average().orElse(0);
+        var averagePoints = grades.stream().mapToInt(Grade::totalPoints).average().orElse(0);
         lines.add("");
         lines.add(
                 String.format(
                         Locale.ROOT,
                         "%s, on average %.1f of %s.",
-                        Words.count(grades.size(), "submission"),
-                        average,
-                        Words.count(lab.points(), "point")));
+                        TextFormat.formatCount(grades.size(), "submission"),
+                        averagePoints,
+                        TextFormat.formatCount(lab.totalPoints(), "point")));
         return lines;
     }
 
-    private String fileCounts(List<FileReport> unassigned) {
+    private String fileCountsSentence(List<UploadReport> unassignedFiles) {
         var statuses =
                 Stream.concat(
                                 grades.stream()
-                                        .flatMap(each -> each.submission().reports().stream()),
-                                unassigned.stream())
-                        .map(FileReport::status)
+                                        .flatMap(grade ->
+                                                grade.submission().uploadReports().stream()),
+                                unassignedFiles.stream())
+                        .map(UploadReport::status)
                         .toList();
         return "%s: %d graded, %d not graded, %d ignored."
                 .formatted(
-                        Words.count(statuses.size(), "file"),
-                        Collections.frequency(statuses, FileReport.Status.GRADED),
-                        Collections.frequency(statuses, FileReport.Status.REJECTED),
-                        Collections.frequency(statuses, FileReport.Status.IGNORED));
+                        TextFormat.formatCount(statuses.size(), "file"),
+                        Collections.frequency(statuses, UploadReport.Status.GRADED),
+                        Collections.frequency(statuses, UploadReport.Status.REJECTED),
+                        Collections.frequency(statuses, UploadReport.Status.IGNORED));
     }
 
     /// Returns the grades as CSV with a header row.
-    public String csv() {
-        var header =
+    public String toCsv() {
+        var headerColumns =
                 Stream.of(
                         Stream.of("submission", "points"),
-                        lab.levels().stream().map(Level::name),
+                        lab.levels().stream().map(LabLevel::name),
                         Stream.of("seconds", "remark", "student id", "notes"));
-        var rows = new StringBuilder(Csv.row(header.flatMap(each -> each)));
+        var csvText =
+                new StringBuilder(Csv.formatRow(headerColumns.flatMap(columnNames -> columnNames)));
         for (var grade : grades) {
             var cells = new ArrayList<String>();
             cells.add(grade.submission().name());
-            cells.add("" + grade.points());
+            cells.add("" + grade.totalPoints());
             for (int i = 0; i < lab.levels().size(); i++) {
-                cells.add("" + grade.points(i));
+                cells.add("" + grade.pointsForLevel(i));
             }
-            cells.add(String.format(Locale.ROOT, "%.1f", grade.time().toMillis() / 1e3));
-            cells.add(firstFailed(grade).orElse(""));
+            cells.add(String.format(Locale.ROOT, "%.1f", grade.gradingTime().toMillis() / 1e3));
+            cells.add(firstFailureMessage(grade).orElse(""));
             cells.add(grade.submission().author().id());
-            cells.add(String.join(". ", grade.notes()));
-            rows.append(Csv.row(cells.stream()));
+            cells.add(String.join(". ", grade.submissionNotes()));
+            csvText.append(Csv.formatRow(cells.stream()));
         }
-        return rows.toString();
+        return csvText.toString();
     }
 
     /// Returns JUnit XML with a suite for each submission and a test for each level.
-    public String junit() {
-        return JUnitXml.of(
+    public String toJUnitXml() {
+        return JUnitXml.toXml(
                 grades.stream()
                         .map(grade ->
                                 new JUnitXml.Suite(
-                                        grade.submission().name(), findings(grade), grade.time()))
+                                        grade.submission().name(),
+                                        findings(grade),
+                                        grade.gradingTime()))
                         .toList());
     }
 
-    private List<Finding> findings(Grade grade) {
-        var findings = new ArrayList<Finding>();
+    private List<CiFinding> findings(Grade grade) {
+        var findings = new ArrayList<CiFinding>();
         for (int i = 0; i < lab.levels().size(); i++) {
-            var outcome = grade.outcomes().get(i);
+            var outcome = grade.levelOutcomes().get(i);
             findings.add(
-                    new Finding(
+                    new CiFinding(
                             lab.levels().get(i).name(),
-                            outcome.passed() ? Finding.Outcome.HOLDS : Finding.Outcome.FAILS,
+                            outcome.hasPassed() ? CiFinding.Outcome.HOLDS : CiFinding.Outcome.FAILS,
                             "",
                             outcome.message(),
                             outcome.detail(),
@@ -123,12 +134,12 @@ public record GradeTable(Lab lab, List<Grade> grades) {
         return findings;
     }
 
-    private static Optional<String> firstFailed(Grade grade) {
-        return grade.outcomes().stream()
-                .filter(outcome -> !outcome.passed())
+    private static Optional<String> firstFailureMessage(Grade grade) {
+        return grade.levelOutcomes().stream()
+                .filter(outcome -> !outcome.hasPassed())
                 .findFirst()
                 .map(outcome ->
-                        outcome.isRefused() && !outcome.detail().isEmpty()
+                        outcome.isRejected() && !outcome.detail().isEmpty()
                                 ? outcome.detail().getFirst()
                                 : outcome.message());
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.grading;
 
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
 
@@ -17,44 +17,48 @@ public record GradeText(Grade grade, AnsiStyle style) {
 
     public List<String> lines() {
         var lines = new ArrayList<String>();
-        lines.add(style.strong(grade.lab().title()));
+        lines.add(style.bold(grade.lab().title()));
         lines.add("");
-        var reports = grade.submission().reports();
+        var reports = grade.submission().uploadReports();
         // An ignored file matters only if it may be the missing one.
-        var notes =
-                grade.submission().problems().isEmpty()
-                        ? FileReport.warnings(reports)
-                        : FileReport.lines(reports);
-        if (!notes.isEmpty()) {
-            lines.addAll(notes);
+        var fileNotes =
+                grade.submission().problemsByFileName().isEmpty()
+                        ? UploadReport.warnings(reports)
+                        : UploadReport.summaryLines(reports);
+        if (!fileNotes.isEmpty()) {
+            lines.addAll(fileNotes);
             lines.add("");
         }
-        firstWithDetail()
-                .ifPresent(index -> {
-                    if (!grade.outcomes().get(index).isRefused()) {
-                        lines.add(style.strong(grade.lab().levels().get(index).name()));
+        firstLevelWithDetail()
+                .ifPresent(levelIndex -> {
+                    if (!grade.levelOutcomes().get(levelIndex).isRejected()) {
+                        lines.add(style.bold(grade.lab().levels().get(levelIndex).name()));
                     }
-                    lines.addAll(grade.outcomes().get(index).detail());
+                    lines.addAll(grade.levelOutcomes().get(levelIndex).detail());
                     lines.add("");
                 });
-        var printedTexts = new HashSet<String>();
-        for (int i = 0; i < grade.outcomes().size(); i++) {
-            lines.add(level(i));
-            for (var line : remarks(grade.outcomes().get(i))) {
-                if (printedTexts.add(line)) {
-                    lines.addAll(LineWrapper.fold(INDENT + line, INDENT));
+        var printedRemarks = new HashSet<String>();
+        for (int i = 0; i < grade.levelOutcomes().size(); i++) {
+            lines.add(levelScoreLine(i));
+            for (var line : failureRemarks(grade.levelOutcomes().get(i))) {
+                if (printedRemarks.add(line)) {
+                    lines.addAll(LineWrapper.wrap(INDENT + line, INDENT));
                 }
             }
         }
         lines.add("");
         lines.add(
-                style.strong(grade.points() + " of " + Words.count(grade.lab().points(), "point"))
+                style.bold(
+                                grade.totalPoints()
+                                        + " of "
+                                        + TextFormat.formatCount(
+                                                grade.lab().totalPoints(), "point"))
                         + ".");
         return lines;
     }
 
-    private static List<String> remarks(Outcome outcome) {
-        if (outcome.passed()) {
+    private static List<String> failureRemarks(LevelOutcome outcome) {
+        if (outcome.hasPassed()) {
             return List.of();
         }
         return outcome.hint().isEmpty()
@@ -62,16 +66,20 @@ public record GradeText(Grade grade, AnsiStyle style) {
                 : List.of(outcome.message(), "Hint: " + outcome.hint());
     }
 
-    private OptionalInt firstWithDetail() {
-        return IntStream.range(0, grade.outcomes().size())
-                .filter(index -> !grade.outcomes().get(index).detail().isEmpty())
+    private OptionalInt firstLevelWithDetail() {
+        return IntStream.range(0, grade.levelOutcomes().size())
+                .filter(levelIndex -> !grade.levelOutcomes().get(levelIndex).detail().isEmpty())
                 .findFirst();
     }
 
-    private String level(int index) {
-        var level = grade.lab().levels().get(index);
-        var points = "%4d of %3d".formatted(grade.points(index), level.points());
-        var passed = grade.outcomes().get(index).passed();
-        return "%s   %s".formatted(passed ? style.good(points) : style.bad(points), level.name());
+    private String levelScoreLine(int levelIndex) {
+        var level = grade.lab().levels().get(levelIndex);
+        var pointsText =
+                "%4d of %3d".formatted(grade.pointsForLevel(levelIndex), level.maxPoints());
+        var hasPassed = grade.levelOutcomes().get(levelIndex).hasPassed();
+        return "%s   %s"
+                .formatted(
+                        hasPassed ? style.styleSuccess(pointsText) : style.styleError(pointsText),
+                        level.name());
     }
 }

@@ -21,11 +21,12 @@ import java.util.Set;
 
 /// A lab's model compiled twice: as handed out, and with the student's files substituted.
 ///
-/// @param broken one message for each violation of the [SubmissionRules]
-record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broken) {
+/// @param ruleViolations one message for each violation of the [SubmissionRules]
+record GradedModel(
+        CourseLab lab, Loaded handoutModel, Loaded submittedModel, List<String> ruleViolations) {
 
     GradedModel {
-        broken = List.copyOf(broken);
+        ruleViolations = List.copyOf(ruleViolations);
     }
 
     /// Compiles the handout and the submission.
@@ -33,14 +34,14 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
     /// @throws LabException if the handout is not a valid model
     /// @throws LoadException if the submission does not compile
     /// @throws MistakeException if the submission has a modelling error
-    static GradedModel of(Lab lab, Map<String, String> texts) {
-        var handout = handout(lab.sources(Map.of()));
-        var submittedModel = Loader.compile(lab.sources(texts));
-        var rules = new SubmissionRules(Set.copyOf(lab.files()), handout);
-        return new GradedModel(lab, handout, submittedModel, rules.violations(submittedModel));
+    static GradedModel compile(CourseLab lab, Map<String, String> submittedTexts) {
+        var handoutModel = compileHandout(lab.sourcesWithSubmission(Map.of()));
+        var submittedModel = Loader.compile(lab.sourcesWithSubmission(submittedTexts));
+        var rules = new SubmissionRules(Set.copyOf(lab.requiredFileNames()), handoutModel);
+        return new GradedModel(lab, handoutModel, submittedModel, rules.violations(submittedModel));
     }
 
-    private static Loaded handout(List<SourceFile> sources) {
+    private static Loaded compileHandout(List<SourceFile> sources) {
         try {
             return Loader.compile(sources);
         } catch (LoadException | MistakeException e) {
@@ -50,35 +51,38 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
 
     /// The outcome of a level.
     ///
-    /// @param hangs whether a step did not return, so that checking further levels is pointless
-    record Checked(Outcome outcome, boolean hangs) {}
+    /// @param hasHangingStep whether a step did not return, so that checking further levels is
+    ///     pointless
+    record LevelCheckResult(LevelOutcome outcome, boolean hasHangingStep) {}
 
     /// Checks the submission in each of the level's configurations, up to the first that fails.
-    Checked check(Level level, Plan plan) {
+    LevelCheckResult checkLevel(LabLevel level, Plan searchPlan) {
         // Invalid bounds are reported even if the submission fails before they are used.
-        level.configurations().forEach(bounds -> validate(level, bounds));
-        int count = level.configurations().size();
-        for (var bounds : level.configurations()) {
-            var result =
-                    new ModelCheck(instantiate(level, bounds), level.applyLimits(plan))
+        level.boundConfigurations().forEach(bounds -> validateBounds(level, bounds));
+        int configurationCount = level.boundConfigurations().size();
+        for (var bounds : level.boundConfigurations()) {
+            var checkResult =
+                    new ModelCheck(instantiate(level, bounds), level.applyLimits(searchPlan))
                             .run(new Control(), Progress.Listener.SILENT);
-            var feedback = new Feedback(result, submitted.sources());
+            var feedback = new StudentFeedback(checkResult, submittedModel.sources());
             var outcome =
-                    level.hidden() ? feedback.hidden(level) : feedback.withCounterexample(level);
-            if (!outcome.passed() || count == 1) {
-                boolean hangs =
-                        result.report().verdict() instanceof Verdict.Failed(var error, var _)
+                    level.usesHiddenClaims()
+                            ? feedback.withNamesOnly(level)
+                            : feedback.withCounterexample(level);
+            if (!outcome.hasPassed() || configurationCount == 1) {
+                boolean hasHangingStep =
+                        checkResult.report().verdict() instanceof Verdict.Failed(var error, var _)
                                 && error.kind() == Mistake.Kind.STEP_HANGS;
-                return new Checked(level.labelWithBounds(bounds, outcome), hangs);
+                return new LevelCheckResult(level.labelWithBounds(bounds, outcome), hasHangingStep);
             }
         }
-        var message = "Holds in all %d configurations.".formatted(count);
-        return new Checked(Outcome.of(Outcome.HOLDS, message), false);
+        var message = "Holds in all %d configurations.".formatted(configurationCount);
+        return new LevelCheckResult(LevelOutcome.of(LevelOutcome.VERDICT_HOLDS, message), false);
     }
 
-    private void validate(Level level, Map<String, String> bounds) {
+    private void validateBounds(LabLevel level, Map<String, String> bounds) {
         try {
-            var _ = handout.model().within(bounds, Optional.empty());
+            var _ = handoutModel.model().within(bounds, Optional.empty());
         } catch (IllegalArgumentException | MistakeException e) {
             throw new LabException("level “%s”: %s".formatted(level.name(), e.getMessage()));
         }
@@ -86,18 +90,21 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
 
     /// Instantiates the submitted model with only the claims that the course provides. Claims
     /// that the student added do not affect the grade.
-    private Instance instantiate(Level level, Map<String, String> bounds) {
-        var types = new ModelTypes(submitted);
-        var model = submitted.model();
+    private Instance instantiate(LabLevel level, Map<String, String> bounds) {
+        var modelTypes = new ModelTypes(submittedModel);
+        var model = submittedModel.model();
         var claims =
                 model.claims().stream()
-                        .filter(claim -> isGradedClaimFile(types.fileOf(claim.record()), level))
+                        .filter(claim ->
+                                isGradedClaimFile(
+                                        modelTypes.declaringFileName(claim.record()), level))
                         .toList();
         return new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
                 .within(bounds, Optional.empty());
     }
 
-    private boolean isGradedClaimFile(String file, Level level) {
-        return !lab.files().contains(file) && (level.hidden() || !lab.isHidden(file));
+    private boolean isGradedClaimFile(String fileName, LabLevel level) {
+        return !lab.requiredFileNames().contains(fileName)
+                && (level.usesHiddenClaims() || !lab.isHiddenFile(fileName));
     }
 }

@@ -25,18 +25,18 @@ import java.util.concurrent.TimeoutException;
 public final class Grader {
 
     /// The exit code caused by `-XX:+ExitOnOutOfMemoryError`.
-    private static final int OUT_OF_MEMORY_EXIT = 3;
+    private static final int OUT_OF_MEMORY_EXIT_CODE = 3;
 
-    private final Lab lab;
-    private final Limits limits;
+    private final CourseLab lab;
+    private final ResourceLimits limits;
     private final Sandbox sandbox;
-    private final Set<Process> running = ConcurrentHashMap.newKeySet();
-    private volatile boolean stopped;
+    private final Set<Process> runningProcesses = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStopped;
 
     /// The total time, memory in bytes, and search threads allowed for grading one submission.
-    public record Limits(Duration time, long memory, int workers) {}
+    public record ResourceLimits(Duration maxTime, long memoryBytes, int workerCount) {}
 
-    public Grader(Lab lab, Limits limits, Sandbox sandbox) {
+    public Grader(CourseLab lab, ResourceLimits limits, Sandbox sandbox) {
         this.lab = lab;
         this.limits = limits;
         this.sandbox = sandbox;
@@ -44,74 +44,80 @@ public final class Grader {
 
     /// Kills the running graders and starts no more. Thread-safe.
     public void stop() {
-        stopped = true;
-        running.forEach(Grader::kill);
+        isStopped = true;
+        runningProcesses.forEach(Grader::kill);
     }
 
     public boolean isStopped() {
-        return stopped;
+        return isStopped;
     }
 
     /// Grades a submission. Thread-safe.
     ///
     /// @throws LabException if the lab is invalid
     public Grade grade(Submission submission) throws IOException {
-        long start = System.nanoTime();
-        var outcomes = new ArrayList<Outcome>();
-        if (stopped) {
-            outcomes.add(Outcome.of(Outcome.ENDED, "Grading was cancelled before it started."));
-        } else if (submission.files().isEmpty()) {
-            outcomes.add(Outcome.incomplete(submission.problems().values()));
+        long startNanos = System.nanoTime();
+        var outcomes = new ArrayList<LevelOutcome>();
+        if (isStopped) {
+            outcomes.add(
+                    LevelOutcome.of(
+                            LevelOutcome.VERDICT_ABORTED,
+                            "Grading was cancelled before it started."));
+        } else if (submission.textsByFileName().isEmpty()) {
+            outcomes.add(
+                    LevelOutcome.incompleteSubmission(submission.problemsByFileName().values()));
         } else {
             outcomes.addAll(gradeInChildProcess(submission));
         }
         for (var outcome : outcomes) {
-            if (outcome.verdict().equals(Outcome.LAB)) {
+            if (outcome.verdict().equals(LevelOutcome.VERDICT_INVALID_LAB)) {
                 throw new LabException(outcome.message());
             }
         }
         while (outcomes.size() < lab.levels().size()) {
             var lastOutcome = outcomes.getLast();
-            outcomes.add(Outcome.of(lastOutcome.verdict(), lastOutcome.message()));
+            outcomes.add(LevelOutcome.of(lastOutcome.verdict(), lastOutcome.message()));
         }
-        var time = Duration.ofNanos(System.nanoTime() - start);
-        return new Grade(lab, submission, outcomes, time);
+        var gradingTime = Duration.ofNanos(System.nanoTime() - startNanos);
+        return new Grade(lab, submission, outcomes, gradingTime);
     }
 
-    private List<Outcome> gradeInChildProcess(Submission submission) throws IOException {
-        var folder = Files.createTempDirectory("ironwright-grade");
+    private List<LevelOutcome> gradeInChildProcess(Submission submission) throws IOException {
+        var workFolder = Files.createTempDirectory("ironwright-grade");
         try {
             var builder =
-                    new ProcessBuilder(sandbox.wrap(folder, command(folder)))
-                            .directory(folder.toFile());
+                    new ProcessBuilder(sandbox.wrapCommand(workFolder, childJvmCommand(workFolder)))
+                            .directory(workFolder.toFile());
             var process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            running.add(process);
+            runningProcesses.add(process);
             try {
-                if (stopped) {
+                if (isStopped) {
                     kill(process);
                 }
-                return outcomes(process, submission);
+                return collectOutcomes(process, submission);
             } finally {
                 kill(process);
-                running.remove(process);
+                runningProcesses.remove(process);
             }
         } finally {
-            delete(folder);
+            deleteRecursively(workFolder);
         }
     }
 
-    private List<Outcome> outcomes(Process process, Submission submission) throws IOException {
-        var results = new FutureTask<>(() -> read(process));
-        Thread.ofVirtual().start(results);
+    private List<LevelOutcome> collectOutcomes(Process process, Submission submission)
+            throws IOException {
+        var outcomeReader = new FutureTask<>(() -> readOutcomes(process));
+        Thread.ofVirtual().start(outcomeReader);
         sendRequest(process, submission);
         var timedOut = !endsInTime(process);
         kill(process);
         try {
-            var outcomes = new ArrayList<>(Uninterruptibles.getUninterruptibly(results));
+            var outcomes = new ArrayList<>(Uninterruptibles.getUninterruptibly(outcomeReader));
             if (outcomes.size() < lab.levels().size()) {
                 outcomes.add(
-                        Outcome.of(
-                                Outcome.ENDED, timedOut ? timeoutMessage() : exitMessage(process)));
+                        LevelOutcome.of(
+                                LevelOutcome.VERDICT_ABORTED,
+                                timedOut ? timeoutMessage() : exitMessage(process)));
             }
             return outcomes;
         } catch (ExecutionException e) {
@@ -121,15 +127,15 @@ public final class Grader {
 
     private String timeoutMessage() {
         return "The submission exceeded the time limit of %d s (--max-time)."
-                .formatted(limits.time().toSeconds());
+                .formatted(limits.maxTime().toSeconds());
     }
 
     private static String exitMessage(Process process) {
-        int exit = process.exitValue();
-        return exit == OUT_OF_MEMORY_EXIT
+        int exitCode = process.exitValue();
+        return exitCode == OUT_OF_MEMORY_EXIT_CODE
                 ? "The submission exceeded the memory limit (--memory)."
                 : "The grading process exited with status %d before reporting a result."
-                        .formatted(exit);
+                        .formatted(exitCode);
     }
 
     /// Sends the request to the grading process. Its standard input stays open, so that it can
@@ -138,16 +144,16 @@ public final class Grader {
         var request =
                 new GradingRequest(
                         lab.folder().toString(),
-                        submission.nameIn(lab),
-                        submission.files(),
-                        submission.problems(),
-                        limits.workers(),
-                        limits.memory());
+                        submission.modelOwnerNameIn(lab),
+                        submission.textsByFileName(),
+                        submission.problemsByFileName(),
+                        limits.workerCount(),
+                        limits.memoryBytes());
         try {
-            var input = process.outputWriter(StandardCharsets.UTF_8);
-            input.write(request.line());
-            input.newLine();
-            input.flush();
+            var processInput = process.outputWriter(StandardCharsets.UTF_8);
+            processInput.write(request.toJsonLine());
+            processInput.newLine();
+            processInput.flush();
         } catch (IOException _) {
             // The process has already exited, which the caller reports from its exit code.
         }
@@ -155,7 +161,7 @@ public final class Grader {
 
     private boolean endsInTime(Process process) {
         try {
-            Uninterruptibles.getUninterruptibly(process.onExit(), limits.time());
+            Uninterruptibles.getUninterruptibly(process.onExit(), limits.maxTime());
             return true;
         } catch (TimeoutException _) {
             return false;
@@ -164,11 +170,13 @@ public final class Grader {
         }
     }
 
-    private static List<Outcome> read(Process process) {
-        var outcomes = new ArrayList<Outcome>();
-        try (var results = process.inputReader(StandardCharsets.UTF_8)) {
-            for (var line = results.readLine(); line != null; line = results.readLine()) {
-                outcomes.add(GradingRequest.outcome(line));
+    private static List<LevelOutcome> readOutcomes(Process process) {
+        var outcomes = new ArrayList<LevelOutcome>();
+        try (var processOutput = process.inputReader(StandardCharsets.UTF_8)) {
+            for (var line = processOutput.readLine();
+                    line != null;
+                    line = processOutput.readLine()) {
+                outcomes.add(GradingRequest.decodeOutcome(line));
             }
         } catch (IOException | JsonParseException _) {
             // The process was killed while writing. Keep the outcomes read so far.
@@ -176,21 +184,21 @@ public final class Grader {
         return outcomes;
     }
 
-    private List<String> command(Path folder) {
+    private List<String> childJvmCommand(Path workFolder) {
         // The ahead-of-time cache halves the start-up time.
-        var options = new ArrayList<>(aotCacheOptions());
-        options.add("-Xmx" + limits.memory());
-        options.add("-XX:+UseSerialGC");
+        var jvmOptions = new ArrayList<>(aotCacheOptions());
+        jvmOptions.add("-Xmx" + limits.memoryBytes());
+        jvmOptions.add("-XX:+UseSerialGC");
         // The optimizing JIT compiler pays off only after many seconds.
-        options.add("-XX:TieredStopAtLevel=1");
-        options.add("-XX:+ExitOnOutOfMemoryError");
+        jvmOptions.add("-XX:TieredStopAtLevel=1");
+        jvmOptions.add("-XX:+ExitOnOutOfMemoryError");
         // A killed JVM would leave its performance data file behind.
-        options.add("-XX:-UsePerfData");
+        jvmOptions.add("-XX:-UsePerfData");
         // JVM warnings must not mix with the results on standard output.
-        options.add("-Xlog:disable");
-        options.add("-Djava.io.tmpdir=" + folder);
+        jvmOptions.add("-Xlog:disable");
+        jvmOptions.add("-Djava.io.tmpdir=" + workFolder);
         var classPath = List.of(System.getProperty("java.class.path"));
-        return JavaCommand.of(options, classPath, GradedProcess.class.getName(), List.of());
+        return JavaCommand.of(jvmOptions, classPath, GradingProcessMain.class.getName(), List.of());
     }
 
     /// Returns this JVM's ahead-of-time cache options, if any, to pass to a child JVM.
@@ -206,7 +214,7 @@ public final class Grader {
         process.destroyForcibly();
     }
 
-    private static void delete(Path folder) throws IOException {
-        MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+    private static void deleteRecursively(Path workFolder) throws IOException {
+        MoreFiles.deleteRecursively(workFolder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 }

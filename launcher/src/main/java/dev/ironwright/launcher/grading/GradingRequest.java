@@ -21,7 +21,7 @@ record GradingRequest(
 
     private static final Gson GSON = new Gson();
 
-    String line() {
+    String toJsonLine() {
         return GSON.toJson(this);
     }
 
@@ -29,16 +29,16 @@ record GradingRequest(
         return new Submission(name, texts, problems);
     }
 
-    static GradingRequest of(String line) {
-        return GSON.fromJson(line, GradingRequest.class);
+    static GradingRequest fromJsonLine(String jsonLine) {
+        return GSON.fromJson(jsonLine, GradingRequest.class);
     }
 
     /// Encodes an outcome as one line of the response.
-    static String line(Outcome outcome) {
+    static String encodeOutcome(LevelOutcome outcome) {
         return GSON.toJson(outcome);
     }
 
-    static Outcome outcome(String line) {
-        return GSON.fromJson(line, Outcome.class);
+    static LevelOutcome decodeOutcome(String jsonLine) {
+        return GSON.fromJson(jsonLine, LevelOutcome.class);
     }
 }

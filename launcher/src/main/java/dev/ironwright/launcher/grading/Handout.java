@@ -2,9 +2,9 @@ package dev.ironwright.launcher.grading;
 
 import com.google.common.collect.Streams;
 
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
-import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -24,55 +24,61 @@ import java.util.regex.Pattern;
 
 /// The files of a lab that students receive, with solutions and answers removed.
 ///
-/// @param files the contents by path, relative to the lab
-/// @param notes messages for the instructor about the levels that students can grade
-public record Handout(Map<String, byte[]> files, List<String> notes) {
+/// @param contentsByPath the contents by path, relative to the lab
+/// @param instructorNotes messages for the instructor about the levels that students can grade
+public record Handout(Map<String, byte[]> contentsByPath, List<String> instructorNotes) {
 
-    private static final String INSTRUCTIONS = "lab.md";
-    private static final String FOLDER = "handout";
+    private static final String INSTRUCTIONS_FILE = "lab.md";
+    private static final String HANDOUT_FOLDER = "handout";
 
     /// Hidden files, editor backups and compiled classes, any of which may contain a solution.
-    private static final Pattern PRIVATE =
+    private static final Pattern PRIVATE_FILE_NAME =
             Pattern.compile("(?i)[.#].*|.*(~|\\.(bak|orig|swp|class))");
 
     /// Removes the solutions from a lab, and adds its public levels.
     ///
     /// @throws LabException if a gap has no end marker, or the result is not a valid model
-    public static Handout of(Lab lab) throws IOException {
-        var files = new TreeMap<String, byte[]>();
-        var text = lab.folder().resolve(INSTRUCTIONS);
-        if (!Files.isRegularFile(text)) {
-            throw new LabException("the lab has no instructions for students; create " + text);
+    public static Handout of(CourseLab lab) throws IOException {
+        var contentsByPath = new TreeMap<String, byte[]>();
+        var instructionsFile = lab.folder().resolve(INSTRUCTIONS_FILE);
+        if (!Files.isRegularFile(instructionsFile)) {
+            throw new LabException(
+                    "the lab has no instructions for students; create " + instructionsFile);
         }
-        files.put(INSTRUCTIONS, Files.readAllBytes(text));
+        contentsByPath.put(INSTRUCTIONS_FILE, Files.readAllBytes(instructionsFile));
         var javaFiles = new ArrayList<SourceFile>();
-        for (var file : publicFilesUnder(lab.folder().resolve(FOLDER))) {
+        for (var file : publicFilesUnder(lab.folder().resolve(HANDOUT_FOLDER))) {
             rejectLinkToHidden(lab, file);
-            var name = lab.folder().relativize(file).toString().replace('\\', '/');
-            if (name.endsWith(".java")) {
-                javaFiles.add(new SourceFile(name, TextFile.read(file)));
-            } else if (name.endsWith(".scenario")) {
-                files.put(name, bytes(removeAnswers(name, TextFile.read(file))));
+            var relativePath = lab.folder().relativize(file).toString().replace('\\', '/');
+            if (relativePath.endsWith(".java")) {
+                javaFiles.add(new SourceFile(relativePath, TextFile.read(file)));
+            } else if (relativePath.endsWith(".scenario")) {
+                contentsByPath.put(
+                        relativePath, utf8Bytes(removeAnswers(relativePath, TextFile.read(file))));
             } else {
-                files.put(name, Files.readAllBytes(file));
+                contentsByPath.put(relativePath, Files.readAllBytes(file));
             }
         }
-        var withGaps = new Gaps().cut(javaFiles);
-        if (!withGaps.equals(javaFiles)) {
-            requireValidModel(withGaps);
+        var sourcesWithGaps = new SolutionStripper().replaceSolutionsWithGaps(javaFiles);
+        if (!sourcesWithGaps.equals(javaFiles)) {
+            requireValidModel(sourcesWithGaps);
         }
-        withGaps.forEach(file -> files.put(file.name(), bytes(file.text())));
-        var publicLab = new PublicLab(lab, files.keySet(), withGaps);
-        for (var name : List.copyOf(files.keySet())) {
-            if (name.startsWith(FOLDER + "/")) {
-                files.put(PublicLab.FOLDER + "/" + name, files.get(name));
+        sourcesWithGaps.forEach(file -> contentsByPath.put(file.name(), utf8Bytes(file.text())));
+        var publicLab = new PublicLab(lab, contentsByPath.keySet(), sourcesWithGaps);
+        for (var relativePath : List.copyOf(contentsByPath.keySet())) {
+            if (relativePath.startsWith(HANDOUT_FOLDER + "/")) {
+                contentsByPath.put(
+                        PublicLab.GRADING_FOLDER + "/" + relativePath,
+                        contentsByPath.get(relativePath));
             }
         }
-        files.put(PublicLab.FOLDER + "/" + Lab.FILE, bytes(publicLab.json()));
-        return new Handout(files, publicLab.notes());
+        contentsByPath.put(
+                PublicLab.GRADING_FOLDER + "/" + CourseLab.DEFINITION_FILE,
+                utf8Bytes(publicLab.toJson()));
+        return new Handout(contentsByPath, publicLab.instructorNotes());
     }
 
-    private static void rejectLinkToHidden(Lab lab, Path file) throws IOException {
+    private static void rejectLinkToHidden(CourseLab lab, Path file) throws IOException {
         var hiddenFolder = lab.folder().resolve("hidden");
         if (Files.isDirectory(hiddenFolder)
                 && file.toRealPath().startsWith(hiddenFolder.toRealPath())) {
@@ -90,36 +96,38 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
             return paths.filter(Files::isRegularFile)
                     .filter(file ->
                             Streams.stream(folder.relativize(file))
-                                    .noneMatch(name -> PRIVATE.matcher(name.toString()).matches()))
+                                    .noneMatch(name ->
+                                            PRIVATE_FILE_NAME.matcher(name.toString()).matches()))
                     .sorted()
                     .toList();
         }
     }
 
     /// Returns the text of a scenario with the answers to its questions removed.
-    private static String removeAnswers(String name, String text) {
+    private static String removeAnswers(String fileName, String text) {
         try {
-            var scenario = Scenario.parse(name, text);
-            var unanswered =
+            var scenario = Scenario.parse(fileName, text);
+            var linesWithoutAnswers =
                     scenario.lines().stream()
                             .map(line ->
-                                    line instanceof Line.Ask ask
-                                            ? ask.answered(Optional.empty())
+                                    line instanceof ScenarioLine.QuestionLine question
+                                            ? question.withAnswer(Optional.empty())
                                             : line)
                             .toList();
-            return unanswered.equals(scenario.lines())
+            return linesWithoutAnswers.equals(scenario.lines())
                     ? text
-                    : scenario.withLines(unanswered).text();
-        } catch (ScenarioException e) {
+                    : scenario.withLines(linesWithoutAnswers).toText();
+        } catch (ScenarioSyntaxException e) {
             throw new LabException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void requireValidModel(List<SourceFile> withGaps) {
+    private static void requireValidModel(List<SourceFile> sourcesWithGaps) {
         try {
-            Loader.compile(withGaps);
+            Loader.compile(sourcesWithGaps);
         } catch (LoadException e) {
-            var firstError = e.diagnostics().stream().findFirst().map(each -> each.render());
+            var firstError =
+                    e.diagnostics().stream().findFirst().map(diagnostic -> diagnostic.render());
             throw new LabException(
                     "the handout does not compile with its gaps; specify a"
                             + " placeholder with `// end: return …;`. First error: "
@@ -131,7 +139,7 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
         }
     }
 
-    private static byte[] bytes(String text) {
+    private static byte[] utf8Bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 }

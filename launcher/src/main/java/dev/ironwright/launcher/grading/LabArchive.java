@@ -16,11 +16,11 @@ import java.util.Optional;
 /// A zip archive for students, with a lab's handout and, for offline use, optionally
 /// Ironwright.
 ///
-/// @param name the archive's top-level folder
-/// @param program a `.zip` or `.tar.gz` built by `./ironwright package`
-public record LabArchive(String name, Handout handout, Optional<Path> program) {
+/// @param rootFolderName the archive's top-level folder
+/// @param programArchive a `.zip` or `.tar.gz` built by `./ironwright package`
+public record LabArchive(String rootFolderName, Handout handout, Optional<Path> programArchive) {
 
-    private static final String PROGRAM = "program";
+    private static final String PROGRAM_FOLDER = "program";
 
     private static final String START_SCRIPT =
             """
@@ -34,68 +34,70 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
     /// Writes the archive, preserving execute permissions.
     public void write(Path file) throws IOException {
         Files.deleteIfExists(file);
-        var options = Map.of("create", "true", "enablePosixFileAttributes", "true");
+        var zipOptions = Map.of("create", "true", "enablePosixFileAttributes", "true");
         var uri = URI.create("jar:" + file.toAbsolutePath().toUri());
-        try (var zip = FileSystems.newFileSystem(uri, options)) {
-            var root = Files.createDirectory(zip.getPath(name));
-            for (var each : handout.files().entrySet()) {
-                var to = root.resolve(each.getKey());
-                Files.createDirectories(to.getParent());
-                Files.write(to, each.getValue());
+        try (var zipFileSystem = FileSystems.newFileSystem(uri, zipOptions)) {
+            var root = Files.createDirectory(zipFileSystem.getPath(rootFolderName));
+            for (var fileEntry : handout.contentsByPath().entrySet()) {
+                var targetFile = root.resolve(fileEntry.getKey());
+                Files.createDirectories(targetFile.getParent());
+                Files.write(targetFile, fileEntry.getValue());
             }
-            if (program.isPresent()) {
-                addProgram(program.get(), root);
+            if (programArchive.isPresent()) {
+                addProgram(programArchive.get(), root);
             }
         }
     }
 
     private static void addProgram(Path archive, Path root) throws IOException {
-        var start = Files.writeString(root.resolve("ironwright"), START_SCRIPT);
-        Files.setPosixFilePermissions(start, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var startScript = Files.writeString(root.resolve("ironwright"), START_SCRIPT);
+        Files.setPosixFilePermissions(startScript, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(root.resolve("ironwright.cmd"), WINDOWS_START_SCRIPT);
-        if (Lab.nameOf(archive).endsWith(".zip")) {
+        if (CourseLab.fileNameOf(archive).endsWith(".zip")) {
             try (var zipFileSystem =
                     FileSystems.newFileSystem(
                             archive, Map.of("enablePosixFileAttributes", "true"))) {
-                copy(zipFileSystem.getPath("/ironwright"), root.resolve(PROGRAM));
+                copyTree(zipFileSystem.getPath("/ironwright"), root.resolve(PROGRAM_FOLDER));
             }
             return;
         }
-        var folder = Files.createTempDirectory("ironwright-pack");
+        var unpackFolder = Files.createTempDirectory("ironwright-pack");
         try {
-            var tar =
+            var tarProcess =
                     new ProcessBuilder("tar", "-xzf", archive.toAbsolutePath().toString())
-                            .directory(folder.toFile())
+                            .directory(unpackFolder.toFile())
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .start();
-            if (tar.onExit().join().exitValue() != 0) {
+            if (tarProcess.onExit().join().exitValue() != 0) {
                 throw new IOException("tar cannot unpack " + archive);
             }
-            copy(folder.resolve("ironwright"), root.resolve(PROGRAM));
+            copyTree(unpackFolder.resolve("ironwright"), root.resolve(PROGRAM_FOLDER));
         } finally {
-            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+            MoreFiles.deleteRecursively(unpackFolder, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        if (!Files.isDirectory(from)) {
+    private static void copyTree(Path sourceFolder, Path targetFolder) throws IOException {
+        if (!Files.isDirectory(sourceFolder)) {
             throw new LabException(
                     "--program requires an archive built by ./ironwright package;"
                             + " this one lacks "
-                            + from);
+                            + sourceFolder);
         }
-        try (var paths = Files.walk(from)) {
+        try (var paths = Files.walk(sourceFolder)) {
             for (var file : paths.toList()) {
-                var copy = to.resolve(from.relativize(file).toString());
+                var targetFile = targetFolder.resolve(sourceFolder.relativize(file).toString());
                 if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
+                    Files.createDirectories(targetFile);
                     continue;
                 }
-                Files.copy(file, copy);
-                var permissions = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-                if (permissions != null) {
-                    Files.setPosixFilePermissions(copy, permissions.readAttributes().permissions());
+                Files.copy(file, targetFile);
+                var posixAttributes =
+                        Files.getFileAttributeView(file, PosixFileAttributeView.class);
+                if (posixAttributes != null) {
+                    Files.setPosixFilePermissions(
+                            targetFile, posixAttributes.readAttributes().permissions());
                 }
             }
         }

@@ -22,137 +22,146 @@ import java.util.stream.Stream;
 /// The part of a lab that students can grade themselves: the levels and hints that depend only
 /// on the handout.
 ///
-/// A student archive stores it as a complete lab in [#FOLDER], with its own copy of the handout.
-/// Students edit `handout/`, and grading compares their work with the original.
+/// A student archive stores it as a complete lab in [#GRADING_FOLDER], with its own copy of the
+/// handout. Students edit `handout/`, and grading compares their work with the original.
 public final class PublicLab {
 
-    static final String FOLDER = ".grading";
+    static final String GRADING_FOLDER = ".grading";
 
-    private static final String OWN_MODEL = "own-model";
-    private static final String POINTS = "points";
-    private static final String LEVELS = "levels";
+    private static final String STUDENT_MODEL_NAME = "own-model";
+    private static final String POINTS_KEY = "points";
+    private static final String LEVELS_KEY = "levels";
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
-    private final Lab lab;
+    private final CourseLab lab;
     private final Set<String> packedPaths;
-    private final List<SourceFile> sources;
-    private final JsonObject definition;
-    private final List<String> notes = new ArrayList<>();
+    private final List<SourceFile> publicSources;
+    private final JsonObject labDefinition;
+    private final List<String> instructorNotes = new ArrayList<>();
 
     /// @param packedPaths the paths of the files that students receive
-    /// @param sources the Java files among them
-    PublicLab(Lab lab, Set<String> packedPaths, List<SourceFile> sources) throws IOException {
+    /// @param publicSources the Java files among them
+    PublicLab(CourseLab lab, Set<String> packedPaths, List<SourceFile> publicSources)
+            throws IOException {
         this.lab = lab;
         this.packedPaths = Set.copyOf(packedPaths);
-        this.sources = List.copyOf(sources);
-        this.definition = parse(lab.folder());
-        var levels = new JsonArray();
-        int points = 0;
+        this.publicSources = List.copyOf(publicSources);
+        this.labDefinition = parseDefinition(lab.folder());
+        var publicLevels = new JsonArray();
+        int publicPoints = 0;
         for (int i = 0; i < lab.levels().size(); i++) {
             var level = lab.levels().get(i);
-            var json = definition.getAsJsonArray(LEVELS).get(i).getAsJsonObject();
-            if (!level.hidden() && restrict(level, json)) {
-                removeHiddenHints(level, json);
-                levels.add(json);
-                points += json.get(POINTS).getAsInt();
+            var levelJson = labDefinition.getAsJsonArray(LEVELS_KEY).get(i).getAsJsonObject();
+            if (!level.usesHiddenClaims() && restrictToPublicFiles(level, levelJson)) {
+                removeHiddenHints(level, levelJson);
+                publicLevels.add(levelJson);
+                publicPoints += levelJson.get(POINTS_KEY).getAsInt();
             } else {
-                notes.add("Not included: the level \"%s\".".formatted(level.name()));
+                instructorNotes.add("Not included: the level \"%s\".".formatted(level.name()));
             }
         }
-        definition.add(LEVELS, levels);
-        if (points < lab.points()) {
-            definition.addProperty(
+        labDefinition.add(LEVELS_KEY, publicLevels);
+        if (publicPoints < lab.totalPoints()) {
+            labDefinition.addProperty(
                     "title",
                     "%s (public levels, worth %d of the lab's %d)"
-                            .formatted(lab.title(), points, lab.points()));
+                            .formatted(lab.title(), publicPoints, lab.totalPoints()));
         }
-        notes.add(
-                levels.isEmpty()
+        instructorNotes.add(
+                publicLevels.isEmpty()
                         ? "Students cannot grade this lab, because every level needs hidden files."
                         : "Students can grade %d of %d points with ./ironwright grade . %s"
-                                .formatted(points, lab.points(), submission()));
+                                .formatted(publicPoints, lab.totalPoints(), submissionFolder()));
     }
 
     /// Reads the lab in an unpacked student archive.
-    static Lab read(Path archive) throws IOException {
-        var folder = archive.resolve(FOLDER);
-        if (Files.isRegularFile(folder.resolve(Lab.FILE))
-                && new JsonArray().equals(parse(folder).get(LEVELS))) {
+    static CourseLab read(Path unpackedArchive) throws IOException {
+        var folder = unpackedArchive.resolve(GRADING_FOLDER);
+        if (Files.isRegularFile(folder.resolve(CourseLab.DEFINITION_FILE))
+                && new JsonArray().equals(parseDefinition(folder).get(LEVELS_KEY))) {
             throw new LabException(
                     "this lab has no public levels; only the instructor can grade it");
         }
-        return Lab.read(folder);
+        return CourseLab.read(folder);
     }
 
     /// Tests whether a lab was read from a student archive.
-    public static boolean isPublic(Lab lab) {
-        return lab.folder().endsWith(FOLDER);
+    public static boolean isPublic(CourseLab lab) {
+        return lab.folder().endsWith(GRADING_FOLDER);
     }
 
     /// Returns the contents of the students' `lab.json`.
-    String json() {
-        return GSON.toJson(definition) + "\n";
+    String toJson() {
+        return GSON.toJson(labDefinition) + "\n";
     }
 
-    List<String> notes() {
-        return List.copyOf(notes);
+    List<String> instructorNotes() {
+        return List.copyOf(instructorNotes);
     }
 
-    private String submission() {
-        return lab.files().stream().allMatch(file -> packedPaths.contains("handout/" + file))
+    private String submissionFolder() {
+        return lab.requiredFileNames().stream()
+                        .allMatch(file -> packedPaths.contains("handout/" + file))
                 ? "handout"
                 : ".";
     }
 
-    private static JsonObject parse(Path folder) throws IOException {
-        var file = folder.resolve(Lab.FILE);
+    private static JsonObject parseDefinition(Path folder) throws IOException {
+        var file = folder.resolve(CourseLab.DEFINITION_FILE);
         var text = TextFile.read(file);
         // Reports syntax errors with the file's name.
-        var _ = new LabJson(file.toString(), text);
+        var _ = new LabJsonParser(file.toString(), text);
         return JsonParser.parseString(text).getAsJsonObject();
     }
 
     /// Removes references to instructor-only files from a level's JSON definition. Returns
     /// true if the level can still be graded without those files.
-    private boolean restrict(Level level, JsonObject json) {
+    private boolean restrictToPublicFiles(LabLevel level, JsonObject levelJson) {
         return switch (level.task()) {
-            case Task.Model _ -> true;
-            case Task.Questions(var file) -> packedPaths.contains("handout/" + file);
-            case Task.Claims claims -> restrictVariants(level, claims, json);
-            case Task.Execution task -> restrictModel(task.model(), json);
+            case StudentTask.ModelTask _ -> true;
+            case StudentTask.QuestionsTask(var file) -> packedPaths.contains("handout/" + file);
+            case StudentTask.ClaimsTask claimsTask ->
+                    restrictToPublicVariants(level, claimsTask, levelJson);
+            case StudentTask.ExecutionTask task ->
+                    restrictToPublicModel(task.modelPath(), levelJson);
         };
     }
 
-    private boolean restrictVariants(Level level, Task.Claims claims, JsonObject json) {
-        var bugs = claims.bugs().stream().filter(this::isPublicVariant).toList();
-        var correctVariants = claims.right().stream().filter(this::isPublicVariant).toList();
-        long points = (long) level.points() * bugs.size() / claims.bugs().size();
-        json.add("bugs", GSON.toJsonTree(bugs));
-        json.add("right", GSON.toJsonTree(correctVariants));
-        json.addProperty(POINTS, points);
-        return points > 0;
+    private boolean restrictToPublicVariants(
+            LabLevel level, StudentTask.ClaimsTask claimsTask, JsonObject levelJson) {
+        var bugNames = claimsTask.bugNames().stream().filter(this::isPublicVariant).toList();
+        var correctVariants =
+                claimsTask.correctVariants().stream().filter(this::isPublicVariant).toList();
+        long publicPoints =
+                (long) level.maxPoints() * bugNames.size() / claimsTask.bugNames().size();
+        levelJson.add("bugs", GSON.toJsonTree(bugNames));
+        levelJson.add("right", GSON.toJsonTree(correctVariants));
+        levelJson.addProperty(POINTS_KEY, publicPoints);
+        return publicPoints > 0;
     }
 
-    private boolean isPublicVariant(String name) {
-        var path = Pattern.compile("handout/([^/]*\\.)?" + Pattern.quote(name) + "\\.variant");
-        return packedPaths.stream().anyMatch(path.asMatchPredicate());
+    private boolean isPublicVariant(String variantName) {
+        var variantPathPattern =
+                Pattern.compile("handout/([^/]*\\.)?" + Pattern.quote(variantName) + "\\.variant");
+        return packedPaths.stream().anyMatch(variantPathPattern.asMatchPredicate());
     }
 
-    private boolean restrictModel(String model, JsonObject json) {
-        if (model.contains("*")) {
+    private boolean restrictToPublicModel(String modelName, JsonObject levelJson) {
+        if (modelName.contains("*")) {
             // Each student receives only their own model, separately from the archive.
-            var studentModelPath = OWN_MODEL + model.substring(model.lastIndexOf('*') + 1);
-            json.addProperty("model", "../" + studentModelPath);
-            notes.add(
+            var studentModelPath =
+                    STUDENT_MODEL_NAME + modelName.substring(modelName.lastIndexOf('*') + 1);
+            levelJson.addProperty("model", "../" + studentModelPath);
+            instructorNotes.add(
                     "Students must copy their own model to %s, next to lab.md."
                             .formatted(studentModelPath));
             return true;
         }
-        if (ModelPlace.isBuiltIn(model)) {
+        if (ModelPlace.isBuiltIn(modelName)) {
             return true;
         }
-        var pathAndVariant = model.replaceFirst("^\\./", "").split(":", 2);
+        var pathAndVariant = modelName.replaceFirst("^\\./", "").split(":", 2);
         var path = pathAndVariant[0].replaceFirst("/$", "");
         return packedPaths.stream().anyMatch(file -> (file + "/").startsWith(path + "/"))
                 && (pathAndVariant.length == 1 || isPublicVariant(pathAndVariant[1]));
@@ -160,24 +169,30 @@ public final class PublicLab {
 
     /// Removes the hints about claims and bugs that are hidden from students, because these
     /// hints would reveal them.
-    private void removeHiddenHints(Level level, JsonObject json) {
-        var variants =
+    private void removeHiddenHints(LabLevel level, JsonObject levelJson) {
+        var variantNames =
                 lab.levels().stream()
-                        .flatMap(each ->
-                                each.task() instanceof Task.Claims(var bugs, var correctVariants)
-                                        ? Stream.concat(bugs.stream(), correctVariants.stream())
+                        .flatMap(labLevel ->
+                                labLevel.task()
+                                                instanceof
+                                                StudentTask.ClaimsTask(
+                                                        var bugNames,
+                                                        var correctVariants)
+                                        ? Stream.concat(bugNames.stream(), correctVariants.stream())
                                         : Stream.empty())
                         .toList();
-        for (var key : level.hints().keySet()) {
-            if ((variants.contains(key) && !isPublicVariant(key))
-                    || (declares(lab.hidden(), key) && !declares(sources, key))) {
-                json.getAsJsonObject("hints").remove(key);
+        for (var hintKey : level.hintsByClaimOrVerdict().keySet()) {
+            if ((variantNames.contains(hintKey) && !isPublicVariant(hintKey))
+                    || (declaresRecord(lab.hiddenSources(), hintKey)
+                            && !declaresRecord(publicSources, hintKey))) {
+                levelJson.getAsJsonObject("hints").remove(hintKey);
             }
         }
     }
 
-    private static boolean declares(List<SourceFile> files, String record) {
-        var declaration = Pattern.compile("\\brecord\\s+" + Pattern.quote(record) + "\\b");
-        return files.stream().anyMatch(file -> declaration.matcher(file.text()).find());
+    private static boolean declaresRecord(List<SourceFile> files, String recordName) {
+        var declarationPattern =
+                Pattern.compile("\\brecord\\s+" + Pattern.quote(recordName) + "\\b");
+        return files.stream().anyMatch(file -> declarationPattern.matcher(file.text()).find());
     }
 }

@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 final class RequiredFile {
 
     /// The suffixes that browsers, file managers and Canvas add to make a name unique.
-    private static final String COPY = "(?:[ _-]*+\\(\\d++\\)|[ _-]++(?:\\d++|copy))*+";
+    private static final String COPY_SUFFIX_REGEX =
+            "(?:[ _-]*+\\(\\d++\\)|[ _-]++(?:\\d++|copy))*+";
 
     /// How closely a name matches, best first.
-    enum Match {
+    enum NameMatch {
         /// The required name, directly in the submission's folder.
         TOP_LEVEL,
         EXACT,
@@ -25,64 +26,73 @@ final class RequiredFile {
         EXTENSION
     }
 
-    private final Lab lab;
+    private final CourseLab lab;
     private final String name;
     private final Pattern similarNamePattern;
     private final Pattern prefixedNamePattern;
     private final Pattern sameExtensionPattern;
 
-    RequiredFile(Lab lab, String name) {
+    RequiredFile(CourseLab lab, String name) {
         this.lab = lab;
         this.name = name;
-        var stem = Pattern.quote(Files.getNameWithoutExtension(name));
-        var extension = Pattern.quote(Files.getFileExtension(name));
-        var variant = "%s%s(?:\\.(?:%s|txt)%2$s)++".formatted(stem, COPY, extension);
-        this.similarNamePattern = Pattern.compile("(?iu)(?:copy of )?" + variant);
-        this.prefixedNamePattern = Pattern.compile("(?iu)(.+?)[ _-]" + variant);
+        var stemRegex = Pattern.quote(Files.getNameWithoutExtension(name));
+        var extensionRegex = Pattern.quote(Files.getFileExtension(name));
+        var nameVariantRegex =
+                "%s%s(?:\\.(?:%s|txt)%2$s)++"
+                        .formatted(stemRegex, COPY_SUFFIX_REGEX, extensionRegex);
+        this.similarNamePattern = Pattern.compile("(?iu)(?:copy of )?" + nameVariantRegex);
+        this.prefixedNamePattern = Pattern.compile("(?iu)(.+?)[ _-]" + nameVariantRegex);
         this.sameExtensionPattern =
-                Pattern.compile("(?iu)(.+?)\\.%s(?:%s\\.txt)?".formatted(extension, COPY));
+                Pattern.compile(
+                        "(?iu)(.+?)\\.%s(?:%s\\.txt)?"
+                                .formatted(extensionRegex, COPY_SUFFIX_REGEX));
     }
 
-    static Stream<RequiredFile> of(Lab lab) {
-        return lab.files().stream().map(name -> new RequiredFile(lab, name));
+    static Stream<RequiredFile> allOf(CourseLab lab) {
+        return lab.requiredFileNames().stream().map(name -> new RequiredFile(lab, name));
     }
 
     String name() {
         return name;
     }
 
-    Optional<Match> match(Upload upload) {
-        var file = upload.fileName();
-        if (file.equals(name) || ("/" + upload.path()).endsWith("/" + name)) {
-            return Optional.of(upload.names().size() <= 2 ? Match.TOP_LEVEL : Match.EXACT);
+    Optional<NameMatch> matchName(Upload upload) {
+        var fileName = upload.fileName();
+        if (fileName.equals(name) || ("/" + upload.path()).endsWith("/" + name)) {
+            return Optional.of(
+                    upload.pathElements().size() <= 2 ? NameMatch.TOP_LEVEL : NameMatch.EXACT);
         }
-        if (belongsToLab(file)) {
+        if (isOtherLabFile(fileName)) {
             return Optional.empty();
         }
-        if (similarNamePattern.matcher(file).matches()) {
-            return Optional.of(Match.SIMILAR);
+        if (similarNamePattern.matcher(fileName).matches()) {
+            return Optional.of(NameMatch.SIMILAR);
         }
-        var type = "." + Files.getFileExtension(name);
-        var isOnlyOfType = lab.files().stream().filter(each -> each.endsWith(type)).count() == 1;
-        return prefixedNamePattern.matcher(file).matches()
-                        || (isOnlyOfType && sameExtensionPattern.matcher(file).matches())
-                ? Optional.of(Match.EXTENSION)
+        var dottedExtension = "." + Files.getFileExtension(name);
+        var hasUniqueExtension =
+                lab.requiredFileNames().stream()
+                                .filter(requiredName -> requiredName.endsWith(dottedExtension))
+                                .count()
+                        == 1;
+        return prefixedNamePattern.matcher(fileName).matches()
+                        || (hasUniqueExtension && sameExtensionPattern.matcher(fileName).matches())
+                ? Optional.of(NameMatch.EXTENSION)
                 : Optional.empty();
     }
 
     /// Returns the student's name in a file name such as `anna_Rules.java` or `anna.java`, or
     /// empty if the file has another type.
-    Optional<String> owner(String file) {
+    Optional<String> studentNameIn(String fileName) {
         return Stream.of(prefixedNamePattern, sameExtensionPattern)
-                .map(pattern -> pattern.matcher(file))
-                .filter(match -> match.matches())
-                .map(match -> match.group(1))
+                .map(pattern -> pattern.matcher(fileName))
+                .filter(matcher -> matcher.matches())
+                .map(matcher -> matcher.group(1))
                 .findFirst();
     }
 
     /// Returns the version that students receive, if this is a Java file.
-    Optional<String> starter() {
-        return lab.handout().stream()
+    Optional<String> starterText() {
+        return lab.handoutSources().stream()
                 .filter(file -> file.name().equals(name))
                 .map(SourceFile::text)
                 .findFirst();
@@ -90,17 +100,20 @@ final class RequiredFile {
 
     /// Tests whether Java source declares the type that this file is named after. Any text is
     /// accepted for other kinds of file.
-    boolean isDeclaredIn(String text) {
-        var type = Pattern.quote(Files.getNameWithoutExtension(name));
+    boolean isDeclaredIn(String sourceText) {
+        var typeNameRegex = Pattern.quote(Files.getNameWithoutExtension(name));
         return !name.endsWith(".java")
-                || Pattern.compile("\\b(?:interface|class|record|enum)\\s+" + type + "\\b")
-                        .matcher(text)
+                || Pattern.compile("\\b(?:interface|class|record|enum)\\s+" + typeNameRegex + "\\b")
+                        .matcher(sourceText)
                         .find();
     }
 
     /// Returns true if the lab has a file with this name, other than this required file.
-    private boolean belongsToLab(String file) {
-        return Stream.concat(lab.files().stream(), lab.handout().stream().map(SourceFile::name))
-                .anyMatch(other -> !other.equals(name) && other.equalsIgnoreCase(file));
+    private boolean isOtherLabFile(String fileName) {
+        return Stream.concat(
+                        lab.requiredFileNames().stream(),
+                        lab.handoutSources().stream().map(SourceFile::name))
+                .anyMatch(labFileName ->
+                        !labFileName.equals(name) && labFileName.equalsIgnoreCase(fileName));
     }
 }

@@ -26,14 +26,14 @@ public record Sandbox(List<String> commandPrefix) {
 
     /// Returns the Bubblewrap sandbox, or [#NONE] if `bwrap` is missing or does not work.
     public static Sandbox find() {
-        return of("bwrap");
+        return probe("bwrap");
     }
 
-    static Sandbox of(String program) {
+    static Sandbox probe(String sandboxProgram) {
         var sandbox =
                 new Sandbox(
                         List.of(
-                                program,
+                                sandboxProgram,
                                 "--unshare-all",
                                 "--die-with-parent",
                                 "--new-session",
@@ -53,15 +53,15 @@ public record Sandbox(List<String> commandPrefix) {
 
     /// Wraps a command so that it runs in the sandbox.
     ///
-    /// @param folder the only writable folder
-    List<String> wrap(Path folder, List<String> command) {
+    /// @param writableFolder the only writable folder
+    List<String> wrapCommand(Path writableFolder, List<String> command) {
         if (!isAvailable()) {
             return command;
         }
-        var path = folder.toString();
+        var path = writableFolder.toString();
         var folderOptions = Stream.of("--bind", path, path, "--chdir", path, "--");
         return Stream.of(commandPrefix.stream(), folderOptions, command.stream())
-                .flatMap(each -> each)
+                .flatMap(arguments -> arguments)
                 .toList();
     }
 

@@ -23,9 +23,9 @@ import java.util.Set;
 
 /// Rejects submissions that could pass by weakening the check, such as by adding a constraint.
 ///
-/// @param files the names of the files that students submit
-/// @param handout the model as handed out
-record SubmissionRules(Set<String> files, Loaded handout) {
+/// @param requiredFileNames the names of the files that students submit
+/// @param handoutModel the model as handed out
+record SubmissionRules(Set<String> requiredFileNames, Loaded handoutModel) {
 
     /// Interfaces that students may implement only if their starter files already do.
     private static final Map<Class<?>, String> RESTRICTED_INTERFACES =
@@ -42,56 +42,57 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                     .buildOrThrow();
 
     SubmissionRules {
-        files = Set.copyOf(files);
+        requiredFileNames = Set.copyOf(requiredFileNames);
     }
 
     /// Returns one sentence for each violation of the rules.
     List<String> violations(Loaded submittedModel) {
         var violations = new ArrayList<String>();
-        var types = new ModelTypes(submittedModel);
+        var submittedTypes = new ModelTypes(submittedModel);
         var allowedInterfaces = new HashSet<Class<?>>();
-        new ModelTypes(handout)
-                .in(files)
+        new ModelTypes(handoutModel)
+                .typesDeclaredIn(requiredFileNames)
                 .forEach(type -> restrictedInterface(type).ifPresent(allowedInterfaces::add));
-        for (var type : types.in(files)) {
+        for (var type : submittedTypes.typesDeclaredIn(requiredFileNames)) {
             restrictedInterface(type)
-                    .filter(kind -> !allowedInterfaces.contains(kind))
-                    .ifPresent(kind ->
+                    .filter(restrictedType -> !allowedInterfaces.contains(restrictedType))
+                    .ifPresent(restrictedType ->
                             violations.add(
                                     "%s: %s is a %s, which %s; remove it from the submission"
                                             .formatted(
-                                                    types.fileOf(type),
+                                                    submittedTypes.declaringFileName(type),
                                                     type.getSimpleName(),
-                                                    kind.getSimpleName(),
-                                                    RESTRICTED_INTERFACES.get(kind))));
+                                                    restrictedType.getSimpleName(),
+                                                    RESTRICTED_INTERFACES.get(restrictedType))));
         }
-        return violations.isEmpty() ? shadowingViolations(types) : violations;
+        return violations.isEmpty() ? shadowingViolations(submittedTypes) : violations;
     }
 
     /// Returns a message for each course class whose bytecode changes when it is compiled with
     /// the submission. This happens if a submitted declaration shadows a name that the class
     /// uses.
     private List<String> shadowingViolations(ModelTypes submittedTypes) {
-        var handoutTypes = new ModelTypes(handout);
+        var handoutTypes = new ModelTypes(handoutModel);
         var courseFiles = new HashSet<String>();
-        handout.sources().files().forEach(file -> courseFiles.add(file.name()));
-        courseFiles.removeAll(files);
-        return handoutTypes.in(courseFiles).stream()
+        handoutModel.sources().files().forEach(file -> courseFiles.add(file.name()));
+        courseFiles.removeAll(requiredFileNames);
+        return handoutTypes.typesDeclaredIn(courseFiles).stream()
                 .filter(type ->
                         !Arrays.equals(
-                                handoutTypes.code(type.getName()),
-                                submittedTypes.code(type.getName())))
+                                handoutTypes.bytecodeOf(type.getName()),
+                                submittedTypes.bytecodeOf(type.getName())))
                 .map(type ->
                         ("a name used by the course's %s is shadowed by a declaration"
                                         + " in %s; rename that declaration")
-                                .formatted(type.getSimpleName(), String.join(", ", files)))
+                                .formatted(
+                                        type.getSimpleName(), String.join(", ", requiredFileNames)))
                 .toList();
     }
 
     private static Optional<Class<?>> restrictedInterface(Class<?> type) {
         return RESTRICTED_INTERFACES.keySet().stream()
-                .filter(kind -> kind.isAssignableFrom(type))
+                .filter(restrictedType -> restrictedType.isAssignableFrom(type))
                 .findFirst()
-                .map(kind -> kind);
+                .map(restrictedType -> restrictedType);
     }
 }

@@ -12,16 +12,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The text of a submitted file, with a note for each adjustment that was needed to grade it.
-record SubmittedText(String text, List<String> notes) {
+record SubmittedText(String text, List<String> adjustmentNotes) {
 
-    private static final Pattern PACKAGE =
+    private static final Pattern PACKAGE_DECLARATION =
             Pattern.compile(
                     "\\A(?:\\s++|//[^\\r\\n]*+|/\\*(?s:.*?)\\*/)*+"
                             + "(?<declaration>package\\s++"
                             + "(?<name>[\\p{javaJavaIdentifierPart}.\\s-]++);)");
 
     SubmittedText {
-        notes = List.copyOf(notes);
+        adjustmentNotes = List.copyOf(adjustmentNotes);
     }
 
     /// Decodes a file. Unlike a model's author, a student cannot be asked to save the file again,
@@ -53,40 +53,41 @@ record SubmittedText(String text, List<String> notes) {
                 : Charset.forName("windows-1252");
     }
 
-    private static long countZeroBytes(byte[] bytes, int parity) {
+    private static long countZeroBytes(byte[] bytes, int indexParity) {
         return IntStream.range(0, bytes.length)
-                .filter(i -> i % 2 == parity && bytes[i] == 0)
+                .filter(i -> i % 2 == indexParity && bytes[i] == 0)
                 .count();
     }
 
     /// Moves Java source to the package of its starter file, preserving line numbers.
-    SubmittedText inPackageOf(String starter) {
-        var expectedPackage = packageOf(starter);
-        var actual = packageOf(text);
-        if (expectedPackage.equals(actual)) {
+    SubmittedText inPackageOf(String starterText) {
+        var expectedPackage = packageOf(starterText);
+        var actualPackage = packageOf(text);
+        if (expectedPackage.equals(actualPackage)) {
             return this;
         }
-        var declaration = expectedPackage.map(name -> "package " + name + ";").orElse("");
-        var match = PACKAGE.matcher(text);
+        var packageDeclaration =
+                expectedPackage.map(packageName -> "package " + packageName + ";").orElse("");
+        var matcher = PACKAGE_DECLARATION.matcher(text);
         var repackagedText =
-                match.lookingAt()
-                        ? text.substring(0, match.start("declaration"))
-                                + declaration
-                                + match.group("declaration").replaceAll("[^\\r\\n]", "")
-                                + text.substring(match.end())
-                        : declaration + text;
+                matcher.lookingAt()
+                        ? text.substring(0, matcher.start("declaration"))
+                                + packageDeclaration
+                                + matcher.group("declaration").replaceAll("[^\\r\\n]", "")
+                                + text.substring(matcher.end())
+                        : packageDeclaration + text;
         var note =
                 expectedPackage
-                        .map(name -> "moved to package " + name)
+                        .map(packageName -> "moved to package " + packageName)
                         .orElse("package declaration ignored");
         return new SubmittedText(
-                repackagedText, Stream.concat(notes.stream(), Stream.of(note)).toList());
+                repackagedText, Stream.concat(adjustmentNotes.stream(), Stream.of(note)).toList());
     }
 
     private static Optional<String> packageOf(String source) {
-        var match = PACKAGE.matcher(source);
-        return match.lookingAt()
-                ? Optional.of(match.group("name").replaceAll("\\s", ""))
+        var matcher = PACKAGE_DECLARATION.matcher(source);
+        return matcher.lookingAt()
+                ? Optional.of(matcher.group("name").replaceAll("\\s", ""))
                 : Optional.empty();
     }
 

@@ -40,69 +40,76 @@ final class UploadScanner implements AutoCloseable {
     private static final long MAX_ARCHIVE_BYTES = 256L << 20;
 
     private final Closer closer = Closer.create();
-    private int archives;
-    private long archiveBytes;
+    private int archiveCount;
+    private long totalArchiveBytes;
 
     /// Lists a file, or the files in a folder, breadth first. Links in the folder are not followed.
-    static List<Upload> list(Path root) {
-        var name = List.of(Lab.nameOf(root.toAbsolutePath().normalize()));
+    static List<Upload> listUploads(Path root) {
+        var rootPathElements = List.of(CourseLab.fileNameOf(root.toAbsolutePath().normalize()));
         if (!Files.isDirectory(root)) {
-            return List.of(Files.isRegularFile(root) ? file(name, root) : specialFileUpload(name));
+            return List.of(
+                    Files.isRegularFile(root)
+                            ? fileUpload(rootPathElements, root)
+                            : specialFileUpload(rootPathElements));
         }
         var uploads = new ArrayList<Upload>();
-        var folders = new ArrayDeque<>(List.of(Map.entry(name, root)));
-        while (!folders.isEmpty()) {
-            var folder = folders.remove();
-            var names = folder.getKey();
-            uploads.add(Upload.of(append(names, List.of("")), ByteSource.empty()));
-            try (var children = Files.list(folder.getValue())) {
+        var pendingFolders = new ArrayDeque<>(List.of(Map.entry(rootPathElements, root)));
+        while (!pendingFolders.isEmpty()) {
+            var folderEntry = pendingFolders.remove();
+            var pathElements = folderEntry.getKey();
+            uploads.add(Upload.of(concat(pathElements, List.of("")), ByteSource.empty()));
+            try (var children = Files.list(folderEntry.getValue())) {
                 var paths = children.limit(MAX_FILES + 1L).sorted().toList();
                 if (uploads.size() + paths.size() > MAX_FILES) {
-                    uploads.add(Upload.unusable(names, tooManyFiles(MAX_FILES)));
+                    uploads.add(Upload.unusable(pathElements, tooManyFilesMessage(MAX_FILES)));
                     continue;
                 }
                 for (var path : paths) {
-                    var child = append(names, List.of(Lab.nameOf(path)));
+                    var childPathElements =
+                            concat(pathElements, List.of(CourseLab.fileNameOf(path)));
                     if (Files.isRegularFile(path, NOFOLLOW_LINKS)) {
-                        uploads.add(file(child, path));
+                        uploads.add(fileUpload(childPathElements, path));
                     } else if (Files.isDirectory(path, NOFOLLOW_LINKS)
-                            && !Upload.isMetadata(child.getLast())) {
-                        folders.add(Map.entry(child, path));
+                            && !Upload.isMetadata(childPathElements.getLast())) {
+                        pendingFolders.add(Map.entry(childPathElements, path));
                     } else {
-                        uploads.add(specialFileUpload(child));
+                        uploads.add(specialFileUpload(childPathElements));
                     }
                 }
             } catch (IOException | UncheckedIOException e) {
-                uploads.add(Upload.unusable(names, "the folder cannot be read: " + e.getMessage()));
+                uploads.add(
+                        Upload.unusable(
+                                pathElements, "the folder cannot be read: " + e.getMessage()));
             }
         }
         return uploads;
     }
 
-    private static Upload file(List<String> names, Path path) {
-        return Upload.of(names, MoreFiles.asByteSource(path));
+    private static Upload fileUpload(List<String> pathElements, Path path) {
+        return Upload.of(pathElements, MoreFiles.asByteSource(path));
     }
 
-    private static Upload specialFileUpload(List<String> names) {
-        return Upload.unusable(names, "links and special files are not read");
+    private static Upload specialFileUpload(List<String> pathElements) {
+        return Upload.unusable(pathElements, "links and special files are not read");
     }
 
     /// Lists a zip archive that holds the submissions of a whole class.
-    List<Upload> listExport(Path archive) throws IOException {
-        return entries(List.of(), archive, MAX_EXPORT_FILES);
+    List<Upload> listClassArchive(Path archive) throws IOException {
+        return listZipEntries(List.of(), archive, MAX_EXPORT_FILES);
     }
 
     /// Replaces each zip archive with its entries, recursively.
-    List<Upload> expand(List<Upload> uploads) {
+    List<Upload> expandArchives(List<Upload> uploads) {
         var expandedUploads = new ArrayList<Upload>();
         for (var upload : uploads) {
-            if (upload.problem().isPresent() || upload.isMetadata()) {
+            if (upload.unusableReason().isPresent() || upload.isMetadata()) {
                 expandedUploads.add(upload);
             } else if (upload.isZip()) {
-                expandedUploads.addAll(expand(entries(upload)));
-            } else if (upload.isOtherArchive()) {
+                expandedUploads.addAll(expandArchives(listZipEntries(upload)));
+            } else if (upload.isNonZipArchive()) {
                 expandedUploads.add(
-                        Upload.unusable(upload.names(), "only zip archives are read; unpack it"));
+                        Upload.unusable(
+                                upload.pathElements(), "only zip archives are read; unpack it"));
             } else {
                 expandedUploads.add(upload);
             }
@@ -111,45 +118,47 @@ final class UploadScanner implements AutoCloseable {
     }
 
     /// Lists the entries of one archive, without opening the archives among them.
-    List<Upload> entries(Upload archive) {
+    List<Upload> listZipEntries(Upload archive) {
         try {
-            var entries = entries(archive.names(), copy(archive), MAX_FILES);
-            return entries.stream().allMatch(Upload::isFolder)
-                    ? List.of(Upload.unusable(archive.names(), "the archive is empty"))
-                    : entries;
+            var zipEntries =
+                    listZipEntries(archive.pathElements(), copyToTempFile(archive), MAX_FILES);
+            return zipEntries.stream().allMatch(Upload::isFolder)
+                    ? List.of(Upload.unusable(archive.pathElements(), "the archive is empty"))
+                    : zipEntries;
         } catch (IOException e) {
             var problem = "the archive cannot be read: " + e.getMessage();
-            return List.of(Upload.unusable(archive.names(), problem));
+            return List.of(Upload.unusable(archive.pathElements(), problem));
         }
     }
 
     /// Copies a zip archive to a temporary file, because reading a zip directory requires
     /// random access.
-    private Path copy(Upload archive) throws IOException {
-        if (++archives > MAX_ARCHIVES) {
+    private Path copyToTempFile(Upload archive) throws IOException {
+        if (++archiveCount > MAX_ARCHIVES) {
             throw new IOException("the submission has more than " + MAX_ARCHIVES + " archives");
         }
-        var copy = Files.createTempFile("ironwright-upload", ".zip");
-        closer.register(() -> Files.deleteIfExists(copy));
+        var tempFile = Files.createTempFile("ironwright-upload", ".zip");
+        closer.register(() -> Files.deleteIfExists(tempFile));
         try (var in = archive.content().openStream();
-                var out = Files.newOutputStream(copy)) {
-            archiveBytes +=
-                    ByteStreams.limit(in, Math.max(0, MAX_ARCHIVE_BYTES - archiveBytes + 1))
+                var out = Files.newOutputStream(tempFile)) {
+            totalArchiveBytes +=
+                    ByteStreams.limit(in, Math.max(0, MAX_ARCHIVE_BYTES - totalArchiveBytes + 1))
                             .transferTo(out);
         }
-        if (archiveBytes > MAX_ARCHIVE_BYTES) {
+        if (totalArchiveBytes > MAX_ARCHIVE_BYTES) {
             throw new IOException(
                     "the submission's archives exceed %d MiB".formatted(MAX_ARCHIVE_BYTES >> 20));
         }
-        return copy;
+        return tempFile;
     }
 
-    private List<Upload> entries(List<String> parent, Path archive, int limit) throws IOException {
-        var zip = closer.register(open(archive));
-        if (zip.size() > limit) {
-            throw new IOException(tooManyFiles(limit));
+    private List<Upload> listZipEntries(List<String> parentPathElements, Path archive, int maxFiles)
+            throws IOException {
+        var zip = closer.register(openZip(archive));
+        if (zip.size() > maxFiles) {
+            throw new IOException(tooManyFilesMessage(maxFiles));
         }
-        var counts = HashMultiset.create(zip.stream().map(ZipEntry::getName).toList());
+        var entryNameCounts = HashMultiset.create(zip.stream().map(ZipEntry::getName).toList());
         var uploads = new ArrayList<Upload>();
         for (var entry : zip.stream().toList()) {
             if (entry.getName().length() > MAX_PATH_LENGTH) {
@@ -158,24 +167,24 @@ final class UploadScanner implements AutoCloseable {
             }
             // Some Windows tools separate path elements with backslashes.
             var path = entry.getName().replace('\\', '/');
-            var elements =
+            var entryPathElements =
                     Splitter.on('/')
                             .splitToStream(path.replaceAll("/+", "/"))
                             .filter(element -> !element.equals("."))
                             .toList();
-            if (elements.stream().allMatch(String::isEmpty)) {
+            if (entryPathElements.stream().allMatch(String::isEmpty)) {
                 continue;
             }
-            var names = append(parent, elements);
-            if (elements.contains("..") || path.matches("(?s)(/|[A-Za-z]:/).*")) {
+            var pathElements = concat(parentPathElements, entryPathElements);
+            if (entryPathElements.contains("..") || path.matches("(?s)(/|[A-Za-z]:/).*")) {
                 uploads.add(
                         Upload.unusable(
-                                append(parent, List.of(path)),
+                                concat(parentPathElements, List.of(path)),
                                 "the path points outside the archive"));
-            } else if (counts.count(entry.getName()) > 1) {
-                uploads.add(Upload.unusable(names, "the archive repeats this name"));
+            } else if (entryNameCounts.count(entry.getName()) > 1) {
+                uploads.add(Upload.unusable(pathElements, "the archive repeats this name"));
             } else {
-                uploads.add(Upload.of(names, new EntrySource(zip, entry)));
+                uploads.add(Upload.of(pathElements, new ZipEntrySource(zip, entry)));
             }
         }
         return uploads;
@@ -183,7 +192,7 @@ final class UploadScanner implements AutoCloseable {
 
     /// Opens a zip file. Decodes the entry names as UTF-8 or, if that fails, as IBM437, the
     /// zip format's original encoding.
-    private static ZipFile open(Path archive) throws IOException {
+    private static ZipFile openZip(Path archive) throws IOException {
         try {
             return new ZipFile(archive.toFile());
         } catch (ZipException _) {
@@ -197,12 +206,12 @@ final class UploadScanner implements AutoCloseable {
         }
     }
 
-    private static String tooManyFiles(int limit) {
-        return "the limit of %d files is exceeded".formatted(limit);
+    private static String tooManyFilesMessage(int maxFiles) {
+        return "the limit of %d files is exceeded".formatted(maxFiles);
     }
 
-    private static List<String> append(List<String> first, List<String> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
+    private static List<String> concat(List<String> prefix, List<String> suffix) {
+        return Stream.concat(prefix.stream(), suffix.stream()).toList();
     }
 
     @Override
@@ -215,12 +224,12 @@ final class UploadScanner implements AutoCloseable {
     }
 
     /// The content of a zip entry. Verifies the checksum, which [ZipFile] does not.
-    private static final class EntrySource extends ByteSource {
+    private static final class ZipEntrySource extends ByteSource {
 
         private final ZipFile zip;
         private final ZipEntry entry;
 
-        EntrySource(ZipFile zip, ZipEntry entry) {
+        ZipEntrySource(ZipFile zip, ZipEntry entry) {
             this.zip = zip;
             this.entry = entry;
         }
@@ -230,11 +239,11 @@ final class UploadScanner implements AutoCloseable {
             return new CheckedInputStream(zip.getInputStream(entry), new CRC32()) {
                 @Override
                 public int read(byte[] buffer, int offset, int length) throws IOException {
-                    int count = super.read(buffer, offset, length);
-                    if (count < 0 && getChecksum().getValue() != entry.getCrc()) {
+                    int bytesRead = super.read(buffer, offset, length);
+                    if (bytesRead < 0 && getChecksum().getValue() != entry.getCrc()) {
                         throw new ZipException("the archive is damaged (wrong checksum)");
                     }
-                    return count;
+                    return bytesRead;
                 }
             };
         }

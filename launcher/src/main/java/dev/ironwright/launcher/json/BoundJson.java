@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.json;
 
-import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,12 @@ import java.util.List;
 record BoundJson(String kind, String name, @Nullable String assumption) {
 
     static List<BoundJson> of(Instance instance) {
-        return Json.list(
-                new ModelBounds(instance).all(),
+        return Json.mapToList(
+                new SearchBounds(instance).activeBounds(),
                 it ->
                         new BoundJson(
-                                Json.label(it.kind()), it.name(), it.assumption().orElse(null)));
+                                Json.kebabCaseName(it.kind()),
+                                it.name(),
+                                it.assumptionReason().orElse(null)));
     }
 }

@@ -4,9 +4,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.invariants.liveness.ChainHistory;
-import dev.ironwright.invariants.liveness.ChainPosition;
 import dev.ironwright.invariants.liveness.HelpfulStepStatus;
+import dev.ironwright.invariants.liveness.ProofChainHistory;
+import dev.ironwright.invariants.liveness.ProofChainPosition;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -16,53 +16,72 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// The output of `liveness --at TRACE --format json`.
-public record ChainPositionJson(String model, JsonObject bounds, List<ChainTuple> chains) {
+public record ChainPositionJson(String model, JsonObject bounds, List<ChainBindingJson> chains) {
 
-    record ChainTuple(
-            String claim, Map<String, JsonElement> tuple, List<String> links, List<State> states) {}
+    record ChainBindingJson(
+            String claim,
+            Map<String, JsonElement> tuple,
+            List<String> links,
+            List<StatePositionJson> states) {}
 
-    record State(
+    record StatePositionJson(
             int state,
             @SerializedName("where") String position,
             @Nullable Integer link,
             @Nullable String name,
-            @Nullable HelpfulStep waitsFor) {}
+            @Nullable HelpfulStepJson waitsFor) {}
 
-    record HelpfulStep(
+    record HelpfulStepJson(
             String step, @Nullable String fairness, boolean enabled, List<String> reasons) {}
 
     /// Returns the position of each state on each tuple of the chains.
     ///
-    /// @param first the number of the first state in the trace
+    /// @param firstStateNumber the number of the first state in the trace
     public static ChainPositionJson of(
-            String model, Instance instance, List<ChainHistory> histories, int first) {
+            String modelName,
+            Instance instance,
+            List<ProofChainHistory> histories,
+            int firstStateNumber) {
         return new ChainPositionJson(
-                model,
-                ModelValues.bounds(instance),
-                Json.list(histories, history -> chainTuple(history, instance, first)));
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
+                Json.mapToList(
+                        histories,
+                        history -> chainBindingJson(history, instance, firstStateNumber)));
     }
 
-    private static ChainTuple chainTuple(ChainHistory history, Instance instance, int first) {
-        return new ChainTuple(
-                history.claim(),
-                ModelValues.tuple(history.tuple(), instance),
-                history.links(),
-                IntStream.range(0, history.states().size())
-                        .mapToObj(i -> state(history.states().get(i), first + i))
+    private static ChainBindingJson chainBindingJson(
+            ProofChainHistory history, Instance instance, int firstStateNumber) {
+        return new ChainBindingJson(
+                history.chainName(),
+                ModelJsonEncoder.encodeBinding(history.chainInstance(), instance),
+                history.linkNames(),
+                IntStream.range(0, history.positions().size())
+                        .mapToObj(i ->
+                                statePositionJson(history.positions().get(i), firstStateNumber + i))
                         .toList());
     }
 
-    private static State state(ChainPosition position, int number) {
+    private static StatePositionJson statePositionJson(
+            ProofChainPosition position, int stateNumber) {
         return switch (position) {
-            case ChainPosition.InLink(var link, var name, var status) ->
-                    new State(number, position.label(), link + 1, name, helpfulStep(status));
-            case ChainPosition.Outside _, ChainPosition.Reached _ ->
-                    new State(number, position.label(), null, null, null);
+            case ProofChainPosition.InLink(var linkIndex, var linkName, var status) ->
+                    new StatePositionJson(
+                            stateNumber,
+                            position.label(),
+                            linkIndex + 1,
+                            linkName,
+                            helpfulStepJson(status));
+            case ProofChainPosition.OutsideChain _, ProofChainPosition.GoalReached _ ->
+                    new StatePositionJson(stateNumber, position.label(), null, null, null);
         };
     }
 
-    private static HelpfulStep helpfulStep(HelpfulStepStatus status) {
-        return new HelpfulStep(
-                status.step(), status.fairness().orElse(null), status.enabled(), status.reasons());
+    private static HelpfulStepJson helpfulStepJson(HelpfulStepStatus status) {
+        return new HelpfulStepJson(
+                status.stepDescription(),
+                status.coveringFairness().orElse(null),
+                status.isEnabled(),
+                status.disabledReasons());
     }
 }

@@ -33,60 +33,62 @@ public record CheckJson(
     /// The traces of a check, in the Informal Trace Format.
     ///
     /// @param violations every violation, if the search continued after the first
-    public record Traces(
+    public record CheckTraces(
             Optional<JsonObject> counterexample,
             List<ObstacleJson> obstacles,
             List<ViolationJson> violations) {}
 
     /// Returns the output of a check that reached a verdict.
     ///
-    /// @param model the model as named on the command line
+    /// @param modelName the model as named on the command line
     public static CheckJson of(
-            String model,
-            Loaded loadedModel,
-            LivenessReport result,
-            Traces traces,
-            boolean coverage) {
-        var report = result.report();
+            String modelName,
+            Loaded compiledModel,
+            LivenessReport checkResult,
+            CheckTraces traces,
+            boolean includesCoverage) {
+        var report = checkResult.report();
         return new CheckJson(
-                SearchJson.of(model, report, traces.counterexample(), loadedModel.warnings()),
-                Optional.of(LivenessJson.of(result)),
+                SearchJson.of(modelName, report, traces.counterexample(), compiledModel.warnings()),
+                Optional.of(LivenessJson.of(checkResult)),
                 Optional.of(traces.obstacles()),
                 PruningJson.of(report.remarks().edge()),
                 BoundJson.of(report.instance()),
                 traces.violations(),
-                Optional.of(result.undecided()),
+                Optional.of(checkResult.undecidedClaimNames()),
                 report.census().symbolic().map(Census.Symbolic::nodes).orElse(null),
-                result.symbolic().map(SymbolicTrialJson::of).orElse(null),
-                ErrorJson.of(report.verdict(), loadedModel.sources()),
+                checkResult.symbolicTrial().map(SymbolicTrialJson::of).orElse(null),
+                ErrorJson.of(report.verdict(), compiledModel.sources()),
                 /* errors= */ Optional.empty(),
-                coverage ? Optional.of(CoverageJson.of(report)) : Optional.empty());
+                includesCoverage ? Optional.of(CoverageJson.of(report)) : Optional.empty());
     }
 
     /// Returns the output of a command that failed for a reason other than an invalid model.
-    public static CheckJson failed(Optional<String> model, String kind, String message) {
-        return notStarted(model, ErrorJson.of(kind, message), Optional.empty());
+    public static CheckJson ofFailure(
+            Optional<String> modelName, String errorKind, String message) {
+        return ofUnstartedCheck(modelName, ErrorJson.of(errorKind, message), Optional.empty());
     }
 
     /// Returns the output for a model that does not compile.
-    public static CheckJson uncompilable(Optional<String> model, List<Diagnostic> diagnostics) {
-        return notStarted(
-                model,
+    public static CheckJson ofCompileErrors(
+            Optional<String> modelName, List<Diagnostic> diagnostics) {
+        return ofUnstartedCheck(
+                modelName,
                 ErrorJson.of(diagnostics.getFirst()),
-                Optional.of(Json.list(diagnostics, ErrorJson.CompilerError::of)));
+                Optional.of(Json.mapToList(diagnostics, ErrorJson.CompilerError::of)));
     }
 
     /// Returns the output for a model that compiles but has modelling errors.
-    public static CheckJson malformed(
-            Optional<String> model, List<Mistake> mistakes, Optional<Sources> sources) {
-        var errors = Json.list(mistakes, error -> ErrorJson.of(error, sources));
-        return notStarted(model, errors.getFirst(), Optional.of(errors));
+    public static CheckJson ofModelErrors(
+            Optional<String> modelName, List<Mistake> modelErrors, Optional<Sources> sources) {
+        var errors = Json.mapToList(modelErrors, error -> ErrorJson.of(error, sources));
+        return ofUnstartedCheck(modelName, errors.getFirst(), Optional.of(errors));
     }
 
-    private static CheckJson notStarted(
-            Optional<String> model, ErrorJson error, Optional<List<? extends Record>> errors) {
+    private static CheckJson ofUnstartedCheck(
+            Optional<String> modelName, ErrorJson error, Optional<List<? extends Record>> errors) {
         return new CheckJson(
-                SearchJson.notStarted(model),
+                SearchJson.ofUnstartedSearch(modelName),
                 /* liveness= */ Optional.empty(),
                 /* obstacles= */ Optional.empty(),
                 PruningJson.of(Edge.NONE),

@@ -16,54 +16,65 @@ import java.util.Optional;
 
 /// An element of `failures`: a claim that is violated at the end of a counterexample, with its
 /// failing tuples and an explanation for each.
-record ClaimFailureJson(String property, long count, List<FailingTuple> tuples) {
+record ClaimFailureJson(String property, long count, List<FailingBinding> tuples) {
 
-    record FailingTuple(Map<String, JsonElement> tuple, Optional<Json.Section> explanation) {}
+    record FailingBinding(
+            Map<String, JsonElement> tuple, Optional<Json.InlinedSection> explanation) {}
 
-    record Parts(List<Part> parts) implements Json.Section {}
+    record SubconditionResults(List<SubconditionResult> parts) implements Json.InlinedSection {}
 
-    record Part(String name, @SerializedName("answer") String result) {}
+    record SubconditionResult(String name, @SerializedName("answer") String result) {}
 
     record WrongWitness(Optional<JsonElement> chosen, JsonElement witness)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
-    record NoWitness(Optional<JsonElement> chosen, int candidates) implements Json.Section {}
+    record NoWitness(Optional<JsonElement> chosen, int candidates) implements Json.InlinedSection {}
 
-    record NotLinearizable(ClientHistory history) implements Json.Section {}
+    record NotLinearizable(ClientHistory history) implements Json.InlinedSection {}
 
     record ClientHistory(
             int clients,
-            List<Operation> events,
+            List<ClientOperation> events,
             int explained,
-            List<Operation> order,
+            List<ClientOperation> order,
             JsonElement state,
             List<JsonElement> possible) {}
 
     /// @param result empty for the event that invokes the operation
-    record Operation(int client, JsonElement call, Optional<JsonElement> result) {}
+    record ClientOperation(int client, JsonElement call, Optional<JsonElement> result) {}
 
     static ClaimFailureJson of(BrokenClaim claim, Instance instance) {
         return new ClaimFailureJson(
                 claim.property(),
                 claim.count(),
-                Json.list(claim.tuples(), failing -> failingTuple(failing, instance)));
+                Json.mapToList(
+                        claim.tuples(),
+                        failingBinding -> failingBindingJson(failingBinding, instance)));
     }
 
-    private static FailingTuple failingTuple(BrokenClaim.FailingTuple failing, Instance instance) {
-        return new FailingTuple(
-                ModelValues.tuple(failing.tuple(), instance),
-                Optional.ofNullable(explanation(failing.why())));
+    private static FailingBinding failingBindingJson(
+            BrokenClaim.FailingTuple failingBinding, Instance instance) {
+        return new FailingBinding(
+                ModelJsonEncoder.encodeBinding(failingBinding.tuple(), instance),
+                Optional.ofNullable(explanationJson(failingBinding.why())));
     }
 
-    private static Json.@Nullable Section explanation(Why why) {
-        return switch (why) {
+    private static Json.@Nullable InlinedSection explanationJson(Why failureReason) {
+        return switch (failureReason) {
             case Why.Plainly() -> null;
-            case Why.ByParts(var parts) ->
-                    new Parts(Json.list(parts, it -> new Part(it.name(), Json.label(it.answer()))));
-            case Why.WrongWitness(var chosen, var valid) ->
-                    new WrongWitness(chosen.map(ModelValues::value), ModelValues.value(valid));
-            case Why.NoWitness(var chosen, var candidates) ->
-                    new NoWitness(chosen.map(ModelValues::value), candidates);
+            case Why.ByParts(var subconditions) ->
+                    new SubconditionResults(
+                            Json.mapToList(
+                                    subconditions,
+                                    it ->
+                                            new SubconditionResult(
+                                                    it.name(), Json.kebabCaseName(it.answer()))));
+            case Why.WrongWitness(var chosenWitness, var validWitness) ->
+                    new WrongWitness(
+                            chosenWitness.map(ModelJsonEncoder::encodeValue),
+                            ModelJsonEncoder.encodeValue(validWitness));
+            case Why.NoWitness(var chosenWitness, var candidateCount) ->
+                    new NoWitness(chosenWitness.map(ModelJsonEncoder::encodeValue), candidateCount);
             case Why.NoOrder history -> new NotLinearizable(clientHistory(history));
         };
     }
@@ -71,23 +82,28 @@ record ClaimFailureJson(String property, long count, List<FailingTuple> tuples) 
     private static ClientHistory clientHistory(Why.NoOrder history) {
         return new ClientHistory(
                 history.clients(),
-                Json.list(history.events(), ClaimFailureJson::event),
+                Json.mapToList(history.events(), ClaimFailureJson::operationOf),
                 history.explained(),
-                Json.list(
+                Json.mapToList(
                         history.order(),
                         it -> completedOperation(it.client(), it.call(), it.result())),
-                ModelValues.value(history.state()),
-                Json.list(history.possible(), ModelValues::value));
+                ModelJsonEncoder.encodeValue(history.state()),
+                Json.mapToList(history.possible(), ModelJsonEncoder::encodeValue));
     }
 
-    private static Operation event(Event event) {
-        return event instanceof Event.Returned(var client, var call, var result)
-                ? completedOperation(client, call, result)
-                : new Operation(event.client(), ModelValues.value(event.call()), Optional.empty());
+    private static ClientOperation operationOf(Event event) {
+        return event instanceof Event.Returned(var clientIndex, var call, var result)
+                ? completedOperation(clientIndex, call, result)
+                : new ClientOperation(
+                        event.client(),
+                        ModelJsonEncoder.encodeValue(event.call()),
+                        Optional.empty());
     }
 
-    private static Operation completedOperation(int client, Object call, Object result) {
-        return new Operation(
-                client, ModelValues.value(call), Optional.of(ModelValues.value(result)));
+    private static ClientOperation completedOperation(int clientIndex, Object call, Object result) {
+        return new ClientOperation(
+                clientIndex,
+                ModelJsonEncoder.encodeValue(call),
+                Optional.of(ModelJsonEncoder.encodeValue(result)));
     }
 }

@@ -29,28 +29,32 @@ public record ConformanceJson(
     ///
     /// @param trace the steps that lead to the mismatch or violation, in the Informal Trace Format
     public static ConformanceJson of(
-            String model,
+            String modelName,
             Instance instance,
             String verdict,
             ConformanceResult result,
             Optional<JsonObject> trace) {
-        var extent = result.extent();
+        var replayStatistics = result.coverage();
         return new ConformanceJson(
-                model,
-                ModelValues.bounds(instance),
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
                 verdict,
-                extent.hosts(),
-                extent.steps(),
-                extent.asked(),
-                extent.slow(),
+                replayStatistics.hostCount(),
+                replayStatistics.acceptedStepCount(),
+                replayStatistics.checkedStateCount(),
+                replayStatistics.timedOutClaimNames(),
                 switch (result) {
-                    case ConformanceResult.Agrees _ -> null;
-                    case ConformanceResult.Differs differs -> differs.place();
-                    case ConformanceResult.Violated violated -> violated.place();
+                    case ConformanceResult.Conforms _ -> null;
+                    case ConformanceResult.StepMismatch mismatchResult ->
+                            mismatchResult.logLocation();
+                    case ConformanceResult.ClaimViolated violationResult ->
+                            violationResult.logLocation();
                 },
-                result instanceof ConformanceResult.Differs differs ? differs.what() : null,
-                result instanceof ConformanceResult.Violated violated
-                        ? violated.violation().property()
+                result instanceof ConformanceResult.StepMismatch mismatchResult
+                        ? mismatchResult.problem()
+                        : null,
+                result instanceof ConformanceResult.ClaimViolated violationResult
+                        ? violationResult.violation().property()
                         : null,
                 trace.orElse(null));
     }

@@ -2,7 +2,7 @@ package dev.ironwright.launcher.json;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.reduction.Totality;
+import dev.ironwright.invariants.reduction.TotalityReport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,32 +30,34 @@ record CoverageJson(
             boolean reducible) {}
 
     static CoverageJson of(Report report) {
-        boolean explicit = report.census().symbolic().isEmpty();
+        boolean isExplicitSearch = report.census().symbolic().isEmpty();
         return new CoverageJson(
-                Json.list(report.coverage().actions(), it -> actionCounts(it, explicit)),
-                Json.list(
+                Json.mapToList(
+                        report.coverage().actions(), it -> actionCounts(it, isExplicitSearch)),
+                Json.mapToList(
                         report.coverage().claims(),
                         it -> new ClaimCounts(it.claim(), it.tuples(), it.premises())),
-                Json.list(Totality.of(report), CoverageJson::actionTotality));
+                Json.mapToList(TotalityReport.ofEachAction(report), CoverageJson::actionTotality));
     }
 
-    private static ActionCounts actionCounts(Coverage.ActionCoverage action, boolean explicit) {
+    private static ActionCounts actionCounts(
+            Coverage.ActionCoverage actionCoverage, boolean isExplicitSearch) {
         return new ActionCounts(
-                action.action(),
-                action.enabled(),
-                explicit ? action.fresh() : null,
-                action.skipped());
+                actionCoverage.action(),
+                actionCoverage.enabled(),
+                isExplicitSearch ? actionCoverage.fresh() : null,
+                actionCoverage.skipped());
     }
 
-    private static ActionTotality actionTotality(Totality action) {
+    private static ActionTotality actionTotality(TotalityReport totality) {
         return new ActionTotality(
-                action.action(),
-                action.total(),
-                action.cells(),
-                action.moves(),
-                action.stays(),
-                new TreeMap<>(action.skips()),
-                action.reducibility().words(),
-                action.reducibility().refusal().isEmpty());
+                totality.actionName(),
+                totality.isTotal(),
+                totality.evaluationCount(),
+                totality.transitionCount(),
+                totality.stutterCount(),
+                new TreeMap<>(totality.disabledCountsByReason()),
+                totality.reducibility().description(),
+                totality.reducibility().irreducibleReason().isEmpty());
     }
 }

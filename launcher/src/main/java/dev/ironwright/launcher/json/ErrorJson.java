@@ -13,17 +13,17 @@ import java.util.Optional;
 record ErrorJson(
         String kind,
         String message,
-        Location location,
+        SourceLocation location,
         @Nullable String action,
         @Nullable String state,
         @Nullable String usualCause) {
 
-    record Location(@Nullable String file, @Nullable Integer line, @Nullable Integer column)
-            implements Json.Section {
-        static final Location UNKNOWN = new Location(null, null, null);
+    record SourceLocation(@Nullable String file, @Nullable Integer line, @Nullable Integer column)
+            implements Json.InlinedSection {
+        static final SourceLocation UNKNOWN = new SourceLocation(null, null, null);
 
-        static Location of(Diagnostic diagnostic) {
-            return new Location(
+        static SourceLocation of(Diagnostic diagnostic) {
+            return new SourceLocation(
                     diagnostic.file(),
                     diagnostic.line() > 0 ? diagnostic.line() : null,
                     diagnostic.column() > 0 ? diagnostic.column() : null);
@@ -31,22 +31,22 @@ record ErrorJson(
     }
 
     /// An element of `errors` for a model that does not compile.
-    record CompilerError(Location location, String message, String sourceLine) {
+    record CompilerError(SourceLocation location, String message, String sourceLine) {
         static CompilerError of(Diagnostic diagnostic) {
             return new CompilerError(
-                    Location.of(diagnostic), diagnostic.message(), diagnostic.sourceLine());
+                    SourceLocation.of(diagnostic), diagnostic.message(), diagnostic.sourceLine());
         }
     }
 
     static ErrorJson of(String kind, String message) {
-        return new ErrorJson(kind, message, Location.UNKNOWN, null, null, null);
+        return new ErrorJson(kind, message, SourceLocation.UNKNOWN, null, null, null);
     }
 
     static ErrorJson of(Diagnostic diagnostic) {
         return new ErrorJson(
                 "does-not-compile",
                 diagnostic.message(),
-                Location.of(diagnostic),
+                SourceLocation.of(diagnostic),
                 null,
                 null,
                 null);
@@ -61,15 +61,15 @@ record ErrorJson(
 
     /// @param sources the model's source files, if they were loaded before the error
     static ErrorJson of(Mistake error, Optional<Sources> sources) {
-        var site = error.site();
+        var errorSite = error.site();
         return new ErrorJson(
-                Json.label(error.kind()),
+                Json.kebabCaseName(error.kind()),
                 error.what(),
-                sources.flatMap(files -> files.locate(site))
-                        .map(span -> new Location(span.file().name(), span.firstLine(), null))
-                        .orElse(Location.UNKNOWN),
-                site.action().orElse(null),
-                site.state().orElse(null),
+                sources.flatMap(modelSources -> modelSources.locate(errorSite))
+                        .map(span -> new SourceLocation(span.file().name(), span.firstLine(), null))
+                        .orElse(SourceLocation.UNKNOWN),
+                errorSite.action().orElse(null),
+                errorSite.state().orElse(null),
                 error.usualCause());
     }
 }

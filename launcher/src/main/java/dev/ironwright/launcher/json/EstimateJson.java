@@ -5,11 +5,11 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.Growth;
-import dev.ironwright.invariants.advice.Advice;
+import dev.ironwright.invariants.advice.ReductionAdvice;
 import dev.ironwright.invariants.advice.SearchOverride;
-import dev.ironwright.invariants.advice.SizeReport;
 import dev.ironwright.invariants.advice.StateCount;
-import dev.ironwright.invariants.internal.estimate.Estimation;
+import dev.ironwright.invariants.advice.StateSpaceSizeReport;
+import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public record EstimateJson(
             Map<String, String> settings,
             Map<String, String> options,
             boolean applies)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
     record AppliedSuggestion(
             Suggestion suggestion,
@@ -64,76 +64,83 @@ public record EstimateJson(
 
     /// Converts the result of an estimation.
     ///
-    /// @param command the `check` command that is equivalent to the applied suggestion, if any
+    /// @param checkCommand the `check` command that is equivalent to the applied suggestion, if any
     public static EstimateJson of(
-            String model, Instance instance, Estimation.Result result, Optional<String> command) {
-        var size = result.size();
-        var estimate = size.whole();
+            String modelName,
+            Instance instance,
+            StateSpaceEstimation.EstimateResult result,
+            Optional<String> checkCommand) {
+        var sizeReport = result.sizeReport();
+        var estimate = sizeReport.baselineEstimate();
         return new EstimateJson(
-                model,
-                ModelValues.bounds(instance),
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
                 estimate.complete(),
                 estimate.census().distinct(),
                 estimate.census().depth(),
                 estimate.forecast().map(ForecastJson::of).orElse(null),
-                Json.map(size.growths(), Growth::bound, EstimateJson::growthFactor),
-                Json.map(
+                Json.toOrderedMap(
+                        sizeReport.boundGrowths(), Growth::bound, EstimateJson::growthFactor),
+                Json.toOrderedMap(
                         estimate.contributions(),
                         Estimate.Contribution::part,
                         Estimate.Contribution::factor),
-                Json.map(
+                Json.toOrderedMap(
                         estimate.shares().hosts(),
                         host -> host.id().toString(),
                         host -> new HostCounts(host.states(), host.fields())),
                 estimate.shares().messages(),
                 estimate.shares().channels(),
                 estimate.unmentioned().orElse(null),
-                Json.list(size.advice(), EstimateJson::suggestion),
-                size.obstacles(),
-                result.applied()
-                        .map(it -> appliedSuggestion(size, it, command.orElseThrow()))
+                Json.mapToList(sizeReport.advice(), EstimateJson::suggestion),
+                sizeReport.rejectionReasons(),
+                result.appliedAdvice()
+                        .map(it -> appliedSuggestion(sizeReport, it, checkCommand.orElseThrow()))
                         .orElse(null),
-                result.symbolic().map(SymbolicTrialJson::of).orElse(null));
+                result.symbolicTrial().map(SymbolicTrialJson::of).orElse(null));
     }
 
     private static AppliedSuggestion appliedSuggestion(
-            SizeReport size, SizeReport.Applied applied, String command) {
+            StateSpaceSizeReport sizeReport,
+            StateSpaceSizeReport.AppliedAdvice appliedAdvice,
+            String checkCommand) {
         return new AppliedSuggestion(
-                suggestion(applied.advice()),
-                searchSize(size.explored()),
-                searchSize(applied.after()),
-                command);
+                suggestion(appliedAdvice.advice()),
+                searchSize(sizeReport.baselineCount()),
+                searchSize(appliedAdvice.countAfter()),
+                checkCommand);
     }
 
-    private static Suggestion suggestion(Advice advice) {
+    private static Suggestion suggestion(ReductionAdvice advice) {
         return new Suggestion(
                 advice.kind().label(),
-                advice.what(),
-                finiteOrNull(advice.gain().factor()),
-                advice.gain().measured(),
-                advice.write().orElse(null),
-                advice.change().map(SearchOverride::settings).orElse(Map.of()),
-                advice.change().map(SearchOverride::options).orElse(Map.of()),
-                advice.change().isPresent());
+                advice.description(),
+                finiteOrNull(advice.expectedGain().factor()),
+                advice.expectedGain().isMeasured(),
+                advice.codeToAdd().orElse(null),
+                advice.searchOverride().map(SearchOverride::boundSettings).orElse(Map.of()),
+                advice.searchOverride().map(SearchOverride::commandLineOptions).orElse(Map.of()),
+                advice.searchOverride().isPresent());
     }
 
-    private static SearchSize searchSize(StateCount count) {
+    private static SearchSize searchSize(StateCount stateCount) {
         return new SearchSize(
-                count.census().distinct(),
-                count.complete(),
-                finiteOrNull(count.states()),
-                Json.seconds(count.census().elapsed()));
+                stateCount.census().distinct(),
+                stateCount.isComplete(),
+                finiteOrNull(stateCount.estimatedTotal()),
+                Json.toSeconds(stateCount.census().elapsed()));
     }
 
     private static GrowthFactor growthFactor(Growth growth) {
-        return new GrowthFactor(growth.to(), orNull(growth.factor()), orNull(growth.states()));
+        return new GrowthFactor(
+                growth.to(), valueOrNull(growth.factor()), valueOrNull(growth.states()));
     }
 
     private static @Nullable Double finiteOrNull(double number) {
         return Double.isInfinite(number) ? null : number;
     }
 
-    private static @Nullable Double orNull(OptionalDouble number) {
+    private static @Nullable Double valueOrNull(OptionalDouble number) {
         return number.isPresent() ? number.getAsDouble() : null;
     }
 }

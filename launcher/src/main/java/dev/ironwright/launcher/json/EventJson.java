@@ -7,21 +7,22 @@ import java.util.Optional;
 /// An I/O event, as it appears in event logs and in the output of `reduce`.
 record EventJson(String host, int step, String kind, Optional<PacketKeys> packet) {
 
-    record PacketKeys(String source, String destination, String message) implements Json.Section {
-        static PacketKeys of(IoEvent.Parcel packet) {
+    record PacketKeys(String source, String destination, String message)
+            implements Json.InlinedSection {
+        static PacketKeys of(IoEvent.LoggedPacket packet) {
             return new PacketKeys(packet.source(), packet.destination(), packet.message());
         }
     }
 
     static EventJson of(IoEvent event) {
         return switch (event) {
-            case IoEvent.Received(var host, var step, var packet) ->
+            case IoEvent.PacketReceived(var host, var step, var packet) ->
                     new EventJson(host, step, "receive", Optional.of(PacketKeys.of(packet)));
-            case IoEvent.Sent(var host, var step, var packet) ->
+            case IoEvent.PacketSent(var host, var step, var packet) ->
                     new EventJson(host, step, "send", Optional.of(PacketKeys.of(packet)));
-            case IoEvent.ReadClock(var host, var step) ->
+            case IoEvent.ClockRead(var host, var step) ->
                     new EventJson(host, step, "clock", Optional.empty());
-            case IoEvent.FoundNothing(var host, var step) ->
+            case IoEvent.EmptyReceive(var host, var step) ->
                     new EventJson(host, step, "empty", Optional.empty());
         };
     }

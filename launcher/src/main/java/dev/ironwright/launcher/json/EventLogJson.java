@@ -5,9 +5,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 
 import dev.ironwright.invariants.internal.input.InputText;
-import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
-import dev.ironwright.invariants.reduction.IoEvent.Parcel;
+import dev.ironwright.invariants.reduction.IoEvent.LoggedPacket;
+import dev.ironwright.invariants.reduction.IoEventLog;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,20 +24,21 @@ public final class EventLogJson {
     private EventLogJson() {}
 
     /// Thrown if a line of an event log is not a valid event.
-    public static final class UnreadableException extends RuntimeException {
+    public static final class InvalidEventException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        UnreadableException(int line, String reason) {
-            super("invalid event on line %d of the log: %s".formatted(line, reason));
+        InvalidEventException(int lineNumber, String reason) {
+            super("invalid event on line %d of the log: %s".formatted(lineNumber, reason));
         }
     }
 
     /// Returns true if the text starts like an event log rather than a trace.
     public static boolean isEventLog(String text) {
         try {
-            return InputText.json(text.lines().findFirst().orElse("")) instanceof JsonObject first
-                    && first.has("kind");
+            return InputText.parseJson(text.lines().findFirst().orElse(""))
+                            instanceof JsonObject firstLineJson
+                    && firstLineJson.has("kind");
         } catch (JsonParseException _) {
             return false;
         }
@@ -46,68 +47,76 @@ public final class EventLogJson {
     /// Parses an event log.
     ///
     /// @throws UnreadableException if a line is not a valid event
-    public static EventLog read(String text) {
-        var initially = new HashSet<Parcel>();
+    public static IoEventLog read(String text) {
+        var initialPackets = new HashSet<LoggedPacket>();
         var events = new ArrayList<IoEvent>();
         var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).isBlank()) {
                 try {
-                    var json = InputText.json(lines.get(i)).getAsJsonObject();
+                    var json = InputText.parseJson(lines.get(i)).getAsJsonObject();
                     if (requiredText(json, "kind").equals("initially")) {
-                        initially.add(parsePacket(json, "", ""));
+                        initialPackets.add(parsePacket(json, "", ""));
                     } else {
                         events.add(parseEvent(json));
                     }
                 } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
-                    throw new UnreadableException(
+                    throw new InvalidEventException(
                             i + 1, InputText.excerpt(String.valueOf(e.getMessage())));
                 }
             }
         }
-        return new EventLog(initially, events);
+        return new IoEventLog(initialPackets, events);
     }
 
     private static IoEvent parseEvent(JsonObject json) {
-        var host = requiredText(json, "host");
-        int step = Integer.parseInt(requiredText(json, "step"));
-        var kind = requiredText(json, "kind");
-        return switch (kind) {
-            case "receive" -> new IoEvent.Received(host, step, parsePacket(json, "", host));
-            case "send" -> new IoEvent.Sent(host, step, parsePacket(json, host, ""));
-            case "clock" -> new IoEvent.ReadClock(host, step);
-            case "empty" -> new IoEvent.FoundNothing(host, step);
+        var hostName = requiredText(json, "host");
+        int stepNumber = Integer.parseInt(requiredText(json, "step"));
+        var eventKind = requiredText(json, "kind");
+        return switch (eventKind) {
+            case "receive" ->
+                    new IoEvent.PacketReceived(
+                            hostName, stepNumber, parsePacket(json, "", hostName));
+            case "send" ->
+                    new IoEvent.PacketSent(hostName, stepNumber, parsePacket(json, hostName, ""));
+            case "clock" -> new IoEvent.ClockRead(hostName, stepNumber);
+            case "empty" -> new IoEvent.EmptyReceive(hostName, stepNumber);
             default ->
                     throw new IllegalStateException(
                             "expected the kind receive, send, clock, empty or initially, but found "
-                                    + kind);
+                                    + eventKind);
         };
     }
 
-    private static Parcel parsePacket(JsonObject json, String source, String destination) {
-        return new Parcel(
-                json.has("source") || source.isEmpty() ? requiredText(json, "source") : source,
-                json.has("destination") || destination.isEmpty()
+    private static LoggedPacket parsePacket(
+            JsonObject json, String defaultSource, String defaultDestination) {
+        return new LoggedPacket(
+                json.has("source") || defaultSource.isEmpty()
+                        ? requiredText(json, "source")
+                        : defaultSource,
+                json.has("destination") || defaultDestination.isEmpty()
                         ? requiredText(json, "destination")
-                        : destination,
+                        : defaultDestination,
                 requiredText(json, "message"));
     }
 
-    private static String requiredText(JsonObject json, String name) {
-        JsonElement found = json.get(name);
-        if (found == null) {
+    private static String requiredText(JsonObject json, String jsonKey) {
+        JsonElement jsonValue = json.get(jsonKey);
+        if (jsonValue == null) {
             throw new IllegalStateException(
-                    "the key %s is missing; found only %s".formatted(name, json.keySet()));
+                    "the key %s is missing; found only %s".formatted(jsonKey, json.keySet()));
         }
-        return found.isJsonPrimitive() ? found.getAsString() : found.toString();
+        return jsonValue.isJsonPrimitive() ? jsonValue.getAsString() : jsonValue.toString();
     }
 
-    public static List<String> lines(EventLog log) {
+    public static List<String> toJsonLines(IoEventLog log) {
         var lines = new ArrayList<String>();
-        for (var packet : log.initially()) {
-            lines.add(Json.write(new InitialPacket("initially", EventJson.PacketKeys.of(packet))));
+        for (var packet : log.initialPackets()) {
+            lines.add(
+                    Json.serialize(
+                            new InitialPacket("initially", EventJson.PacketKeys.of(packet))));
         }
-        log.events().forEach(event -> lines.add(Json.write(EventJson.of(event))));
+        log.events().forEach(event -> lines.add(Json.serialize(EventJson.of(event))));
         return lines;
     }
 

@@ -23,7 +23,7 @@ record ForecastJson(
                 forecast.growing());
     }
 
-    private static @Nullable Long roundIfFinite(double states) {
-        return Double.isInfinite(states) ? null : Math.round(states);
+    private static @Nullable Long roundIfFinite(double stateEstimate) {
+        return Double.isInfinite(stateEstimate) ? null : Math.round(stateEstimate);
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.scenario.PathFinder.Way;
+import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -25,29 +25,31 @@ public record GoalJson(
     ///
     /// @param trace the path to the goal, in the Informal Trace Format
     public static GoalJson of(
-            String model,
+            String modelName,
             Instance instance,
-            String goal,
-            Way result,
+            String goalName,
+            PathResult searchResult,
             Optional<JsonObject> trace,
             List<ObstacleJson> obstacles) {
         return new GoalJson(
-                model,
-                ModelValues.bounds(instance),
-                goal,
-                verdictLabel(result),
-                result instanceof Way.None,
-                result instanceof Way.Found(var path, var _) ? path.length() - 1 : null,
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
+                goalName,
+                verdictLabel(searchResult),
+                searchResult instanceof PathResult.Unreachable,
+                searchResult instanceof PathResult.PathFound(var goalTrace, var _)
+                        ? goalTrace.length() - 1
+                        : null,
                 trace.orElse(null),
                 obstacles);
     }
 
-    private static String verdictLabel(Way result) {
-        return switch (result) {
-            case Way.Found _ -> "reached";
-            case Way.None _ -> "unreached";
-            case Way.Unknown _ -> "unknown";
-            case Way.Failed _ -> "error";
+    private static String verdictLabel(PathResult searchResult) {
+        return switch (searchResult) {
+            case PathResult.PathFound _ -> "reached";
+            case PathResult.Unreachable _ -> "unreached";
+            case PathResult.Inconclusive _ -> "unknown";
+            case PathResult.ModelFailed _ -> "error";
         };
     }
 }

@@ -5,12 +5,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.PacketCopyBound;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
-import dev.ironwright.invariants.induction.counterexample.Reach;
-import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
+import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.protocols.Claim;
 
@@ -32,36 +32,36 @@ public record InductionJson(
         Optional<String> why,
         Map<String, Integer> sizes,
         String typeCorrectStates,
-        List<Initiation> initiation,
-        List<Consecution> matrix,
-        List<Implication> implications,
-        List<CopyBound> copies,
-        List<Domain> domains,
+        List<InitiationJson> initiation,
+        List<ConsecutionJson> matrix,
+        List<ImplicationJson> implications,
+        List<PacketCopyBoundJson> copies,
+        List<FieldDomainJson> domains,
         Optional<Map<String, List<String>>> needs,
-        List<Refinement> refinements,
+        List<RefinementJson> refinements,
         @SerializedName("needs") Optional<Map<String, List<String>>> emptyNeeds,
         @SerializedName("problems") long solverCalls,
         double seconds) {
 
-    record Initiation(
+    record InitiationJson(
             String invariant,
             @SerializedName("answer") String result,
             Optional<String> why,
             @Nullable Map<String, JsonElement> tuple,
             @Nullable JsonObject trace) {}
 
-    record Consecution(
+    record ConsecutionJson(
             String invariant, String action, ProofResult result, long cases, double seconds) {}
 
-    record Implication(String property, ProofResult result, double seconds) {}
+    record ImplicationJson(String property, ProofResult result, double seconds) {}
 
-    record Refinement(String refinement, ProofResult result) {}
+    record RefinementJson(String refinement, ProofResult result) {}
 
     record ProofResult(
             @SerializedName("answer") String label,
             Optional<CounterexampleToInduction> counterexample,
             Optional<String> why)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
     record CounterexampleToInduction(
             @SerializedName("reach") String reachability,
@@ -79,27 +79,28 @@ public record InductionJson(
 
     record MissingPackets(long missing) {}
 
-    record CopyBound(String message, String copies, Optional<String> why) {}
+    record PacketCopyBoundJson(String message, String copies, Optional<String> why) {}
 
-    record Domain(String field, String values, boolean restricted) {
-        static Domain of(FieldDomain domain) {
-            return new Domain(domain.field(), domain.values(), domain.restricted());
+    record FieldDomainJson(String field, String values, boolean restricted) {
+        static FieldDomainJson of(FieldDomain domain) {
+            return new FieldDomainJson(
+                    domain.fieldName(), domain.valuesDescription(), domain.isRestricted());
         }
     }
 
-    public static InductionJson of(String model, InductionReport report) {
-        return new Converter(model, report).convert();
+    public static InductionJson of(String modelName, InductionReport report) {
+        return new ReportConverter(modelName, report).convert();
     }
 
     /// Returns the output of a command that stopped before it had loaded the model. In this
     /// output, `needs` follows `refinements`.
-    public static InductionJson undecided(String model, String why, Duration elapsed) {
+    public static InductionJson ofUndecided(String modelName, String reason, Duration elapsedTime) {
         return new InductionJson(
-                model,
+                modelName,
                 new JsonObject(),
                 "unknown",
                 /* complete= */ false,
-                Optional.of(why),
+                Optional.of(reason),
                 /* sizes= */ Map.of(),
                 /* typeCorrectStates= */ "0",
                 /* initiation= */ List.of(),
@@ -111,114 +112,138 @@ public record InductionJson(
                 /* refinements= */ List.of(),
                 Optional.of(Map.of()),
                 /* solverCalls= */ 0,
-                Json.seconds(elapsed));
+                Json.toSeconds(elapsedTime));
     }
 
-    private record Converter(String model, InductionReport report) {
+    private record ReportConverter(String modelName, InductionReport report) {
         InductionJson convert() {
             return new InductionJson(
-                    model,
-                    ModelValues.bounds(report.instance()),
+                    modelName,
+                    ModelJsonEncoder.encodeBounds(report.instance()),
                     report.verdict(),
                     !report.verdict().equals("unknown") && !report.cancelled(),
                     /* why= */ Optional.empty(),
-                    Json.map(report.sizes(), size -> size.what(), size -> size.values()),
-                    report.states().toString(),
-                    Json.list(report.initiation(), this::initiation),
-                    Json.list(report.matrix(), this::consecution),
-                    Json.list(report.implications(), this::implication),
-                    Json.list(report.copies(), Converter::copyBound),
-                    Json.list(report.domains(), Domain::of),
-                    Optional.of(report.needs()),
-                    Json.list(report.refinements().entrySet(), this::refinement),
+                    Json.toOrderedMap(
+                            report.domainSizes(),
+                            size -> size.subjectName(),
+                            size -> size.valueCount()),
+                    report.stateCount().toString(),
+                    Json.mapToList(report.initiationResults(), this::initiationJson),
+                    Json.mapToList(report.consecutionResults(), this::consecutionJson),
+                    Json.mapToList(report.implications(), this::implicationJson),
+                    Json.mapToList(report.packetCopyBounds(), ReportConverter::copyBoundJson),
+                    Json.mapToList(report.fieldDomains(), FieldDomainJson::of),
+                    Optional.of(report.dependencies()),
+                    Json.mapToList(report.refinementOutcomes().entrySet(), this::refinementJson),
                     /* emptyNeeds= */ Optional.empty(),
-                    report.problems(),
-                    Json.seconds(report.elapsed()));
+                    report.solverCallCount(),
+                    Json.toSeconds(report.elapsed()));
         }
 
-        private Initiation initiation(InductionReport.Initiation check) {
-            return new Initiation(
-                    check.invariant(),
-                    check.label(),
-                    check.undecided(),
-                    check.failure().map(it -> tuple(it.tuple())).orElse(null),
-                    check.failure()
-                            .map(it -> trace(new Trace(it.state(), List.of()), check.invariant()))
+        private InitiationJson initiationJson(InductionReport.Initiation initiationCheck) {
+            return new InitiationJson(
+                    initiationCheck.invariantName(),
+                    initiationCheck.label(),
+                    initiationCheck.undecidedReason(),
+                    initiationCheck
+                            .failure()
+                            .map(it -> bindingJson(it.violatedClaim()))
+                            .orElse(null),
+                    initiationCheck
+                            .failure()
+                            .map(it ->
+                                    traceJson(
+                                            new Trace(it.state(), List.of()),
+                                            initiationCheck.invariantName()))
                             .orElse(null));
         }
 
-        private Consecution consecution(InductionReport.Consecution check) {
-            return new Consecution(
-                    check.invariant(),
-                    check.action(),
-                    proofResult(check.answer(), check.invariant()),
-                    check.cases(),
-                    Json.seconds(check.time()));
+        private ConsecutionJson consecutionJson(InductionReport.Consecution consecutionCheck) {
+            return new ConsecutionJson(
+                    consecutionCheck.invariantName(),
+                    consecutionCheck.actionName(),
+                    proofResult(consecutionCheck.outcome(), consecutionCheck.invariantName()),
+                    consecutionCheck.transitionCount(),
+                    Json.toSeconds(consecutionCheck.timeSpent()));
         }
 
-        private Implication implication(InductionReport.Implication check) {
-            return new Implication(
-                    check.property(),
-                    proofResult(check.answer(), check.property()),
-                    Json.seconds(check.time()));
+        private ImplicationJson implicationJson(InductionReport.Implication implicationCheck) {
+            return new ImplicationJson(
+                    implicationCheck.propertyName(),
+                    proofResult(implicationCheck.outcome(), implicationCheck.propertyName()),
+                    Json.toSeconds(implicationCheck.timeSpent()));
         }
 
-        private Refinement refinement(Map.Entry<String, InductionAnswer> check) {
-            return new Refinement(check.getKey(), proofResult(check.getValue(), check.getKey()));
+        private RefinementJson refinementJson(
+                Map.Entry<String, ObligationOutcome> refinementEntry) {
+            return new RefinementJson(
+                    refinementEntry.getKey(),
+                    proofResult(refinementEntry.getValue(), refinementEntry.getKey()));
         }
 
-        private ProofResult proofResult(InductionAnswer result, String claim) {
+        private ProofResult proofResult(ObligationOutcome result, String claimName) {
             return new ProofResult(
                     result.label(),
-                    result instanceof InductionAnswer.Broken(var found)
-                            ? Optional.of(counterexample(found, claim))
+                    result instanceof ObligationOutcome.Broken(var foundCounterexample)
+                            ? Optional.of(counterexampleJson(foundCounterexample, claimName))
                             : Optional.empty(),
-                    result instanceof InductionAnswer.Unknown(var why)
-                            ? Optional.of(why)
+                    result instanceof ObligationOutcome.Unknown(var reason)
+                            ? Optional.of(reason)
                             : Optional.empty());
         }
 
-        private CounterexampleToInduction counterexample(Counterexample found, String claim) {
+        private CounterexampleToInduction counterexampleJson(
+                Counterexample foundCounterexample, String claimName) {
             return new CounterexampleToInduction(
-                    found.reach().label(),
-                    found.tuple().map(this::tuple).orElse(null),
-                    found.explanation().orElse(null),
-                    trace(found.trace(), claim),
-                    Json.list(found.pattern(), Converter::relevantPart),
-                    found.skeleton(),
-                    found.reach() instanceof Reach.Reachable(var path) ? trace(path, claim) : null,
-                    found.reach() instanceof Reach.Unknown(var why)
-                            ? Optional.of(why)
+                    foundCounterexample.reachability().label(),
+                    foundCounterexample.violatedClaim().map(this::bindingJson).orElse(null),
+                    foundCounterexample.explanation().orElse(null),
+                    traceJson(foundCounterexample.trace(), claimName),
+                    Json.mapToList(
+                            foundCounterexample.relevantParts(), ReportConverter::relevantPartJson),
+                    foundCounterexample.suggestedLemma(),
+                    foundCounterexample.reachability()
+                                    instanceof ReachabilityResult.Reachable(var reachingTrace)
+                            ? traceJson(reachingTrace, claimName)
+                            : null,
+                    foundCounterexample.reachability()
+                                    instanceof ReachabilityResult.Unknown(var reason)
+                            ? Optional.of(reason)
                             : Optional.empty());
         }
 
-        private static Record relevantPart(RelevantPart part) {
+        private static Record relevantPartJson(RelevantStatePart part) {
             return switch (part) {
-                case RelevantPart.Part(var name, var value, var any) ->
+                case RelevantStatePart.RequiredValue(var name, var value, var irrelevantFields) ->
                         new RelevantValue(
-                                name, ModelValues.value(value), any.stream().sorted().toList());
-                case RelevantPart.Present(var packet, var any) ->
+                                name,
+                                ModelJsonEncoder.encodeValue(value),
+                                irrelevantFields.stream().sorted().toList());
+                case RelevantStatePart.RequiredPacket(var packet, var irrelevantFields) ->
                         new RelevantPacket(
-                                ModelValues.value(packet), any.stream().sorted().toList());
-                case RelevantPart.Missing(long candidates) -> new MissingPackets(candidates);
+                                ModelJsonEncoder.encodeValue(packet),
+                                irrelevantFields.stream().sorted().toList());
+                case RelevantStatePart.AbsentPackets(long candidateCount) ->
+                        new MissingPackets(candidateCount);
             };
         }
 
-        private static CopyBound copyBound(PacketCopyBound bound) {
-            return new CopyBound(
-                    bound.message(),
+        private static PacketCopyBoundJson copyBoundJson(PacketCopyBound bound) {
+            return new PacketCopyBoundJson(
+                    bound.messageTypeName(),
                     bound.label(),
-                    bound.most() instanceof PacketCopyBound.Most.Any(var why)
-                            ? Optional.of(why)
+                    bound.maxCopies() instanceof PacketCopyBound.MaxCopies.Unbounded(var reason)
+                            ? Optional.of(reason)
                             : Optional.empty());
         }
 
-        private Map<String, JsonElement> tuple(Claim claim) {
-            return ModelValues.tuple(claim, report.instance());
+        private Map<String, JsonElement> bindingJson(Claim claim) {
+            return ModelJsonEncoder.encodeBinding(claim, report.instance());
         }
 
-        private JsonObject trace(Trace trace, String claim) {
-            return ModelValues.trace(model, report.instance(), report.verdict(), trace, claim);
+        private JsonObject traceJson(Trace trace, String claimName) {
+            return ModelJsonEncoder.encodeTrace(
+                    modelName, report.instance(), report.verdict(), trace, claimName);
         }
     }
 }

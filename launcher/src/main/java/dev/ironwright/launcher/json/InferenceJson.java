@@ -18,33 +18,34 @@ public record InferenceJson(
         JsonObject bounds,
         String verdict,
         boolean complete,
-        Findings findings,
+        InferenceFindings findings,
         double seconds) {
 
-    record Findings(
+    record InferenceFindings(
             @Nullable String why,
             boolean confirmed,
             boolean minimal,
             List<String> properties,
-            List<Lemma> lemmas,
+            List<LemmaJson> lemmas,
             List<String> singleCopies,
-            List<InductionJson.Domain> domains,
+            List<InductionJson.FieldDomainJson> domains,
             List<JsonObject> inductiveAt,
             List<JsonObject> notInductiveAt,
-            List<Exploration> learnedFrom,
-            List<Exploration> validatedAt,
+            List<ExplorationJson> learnedFrom,
+            List<ExplorationJson> validatedAt,
             Map<String, List<String>> needs,
             @Nullable CounterexampleToInduction counterexample,
             @Nullable JsonObject execution)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
-    record Lemma(
+    record LemmaJson(
             String name,
             String comment,
             String source,
             @Nullable CounterexampleToInduction excludes) {}
 
-    record Exploration(JsonObject bounds, int states, boolean complete, List<String> violated) {}
+    record ExplorationJson(
+            JsonObject bounds, int states, boolean complete, List<String> violated) {}
 
     record CounterexampleToInduction(
             String invariant,
@@ -53,84 +54,85 @@ public record InferenceJson(
             @Nullable String explanation,
             JsonObject trace) {}
 
-    public static InferenceJson of(String model, InferenceResult result) {
+    public static InferenceJson of(String modelName, InferenceResult result) {
         var verdict = result.outcome().verdict();
         return new InferenceJson(
-                model,
-                ModelValues.bounds(result.instance()),
+                modelName,
+                ModelJsonEncoder.encodeBounds(result.instance()),
                 verdict,
-                !verdict.equals("unknown") && !result.cancelled(),
-                findingsOf(model, result),
-                Json.seconds(result.elapsed()));
+                !verdict.equals("unknown") && !result.wasCancelled(),
+                findingsOf(modelName, result),
+                Json.toSeconds(result.elapsed()));
     }
 
     /// Returns the output of a command that stopped before it had loaded the model.
-    public static InferenceJson undecided(String model, String why, Duration elapsed) {
+    public static InferenceJson ofUndecided(String modelName, String reason, Duration elapsedTime) {
         return new InferenceJson(
-                model,
+                modelName,
                 new JsonObject(),
                 "unknown",
                 /* complete= */ false,
-                withoutInvariant(why, List.of(), List.of(), null, null),
-                Json.seconds(elapsed));
+                findingsWithoutInvariant(reason, List.of(), List.of(), null, null),
+                Json.toSeconds(elapsedTime));
     }
 
-    private static Findings findingsOf(String model, InferenceResult result) {
+    private static InferenceFindings findingsOf(String modelName, InferenceResult result) {
         return switch (result.outcome()) {
-            case InferenceOutcome.Inductive found -> withInvariant(model, result, found);
+            case InferenceOutcome.Inductive inductiveOutcome ->
+                    findingsWithInvariant(modelName, result, inductiveOutcome);
             case InferenceOutcome.Violated(var property, var _, var trace) ->
-                    withoutInvariant(
+                    findingsWithoutInvariant(
                             "a reachable state violates " + property,
-                            result.properties(),
+                            result.propertyNames(),
                             List.of(),
                             null,
-                            ModelValues.trace(
-                                    model, result.instance(), "violated", trace, property));
-            case InferenceOutcome.NoInvariant(var step, var _, var unsafe) ->
-                    withoutInvariant(
+                            ModelJsonEncoder.encodeTrace(
+                                    modelName, result.instance(), "violated", trace, property));
+            case InferenceOutcome.NoInvariant(var violatingStep, var _, var unsafeExplorations) ->
+                    findingsWithoutInvariant(
                             "no lemma excludes the counterexample to induction",
-                            result.properties(),
-                            Json.list(unsafe, InferenceJson::exploration),
-                            counterexample(model, step),
+                            result.propertyNames(),
+                            Json.mapToList(unsafeExplorations, InferenceJson::explorationJson),
+                            counterexampleJson(modelName, violatingStep),
                             null);
-            case InferenceOutcome.Unknown(var why, var step) ->
-                    withoutInvariant(
-                            why,
-                            result.properties(),
+            case InferenceOutcome.Unknown(var reason, var violatingStep) ->
+                    findingsWithoutInvariant(
+                            reason,
+                            result.propertyNames(),
                             List.of(),
-                            step.map(it -> counterexample(model, it)).orElse(null),
+                            violatingStep.map(it -> counterexampleJson(modelName, it)).orElse(null),
                             null);
         };
     }
 
-    private static Findings withInvariant(
-            String model, InferenceResult result, InferenceOutcome.Inductive found) {
-        var evidence = found.evidence();
-        return new Findings(
-                result.unconfirmed().orElse(null),
-                result.confirmation().filter(InductionReport::isInductive).isPresent(),
-                evidence.minimal(),
-                result.properties(),
-                Json.list(found.lemmas(), it -> lemma(model, it)),
-                List.copyOf(found.singleCopies()),
-                Json.list(found.domains(), InductionJson.Domain::of),
-                Json.list(evidence.inductive(), ModelValues::bounds),
-                evidence.refuted().stream().map(ModelValues::bounds).toList(),
-                Json.list(evidence.learned(), InferenceJson::exploration),
-                Json.list(evidence.validated(), InferenceJson::exploration),
-                found.needs(),
+    private static InferenceFindings findingsWithInvariant(
+            String modelName, InferenceResult result, InferenceOutcome.Inductive inductiveOutcome) {
+        var evidence = inductiveOutcome.evidence();
+        return new InferenceFindings(
+                result.unconfirmedReason().orElse(null),
+                result.confirmationReport().filter(InductionReport::isInductive).isPresent(),
+                evidence.isMinimal(),
+                result.propertyNames(),
+                Json.mapToList(inductiveOutcome.lemmas(), it -> lemmaJson(modelName, it)),
+                List.copyOf(inductiveOutcome.singleCopyMessages()),
+                Json.mapToList(inductiveOutcome.domains(), InductionJson.FieldDomainJson::of),
+                Json.mapToList(evidence.inductiveInstances(), ModelJsonEncoder::encodeBounds),
+                evidence.refutedInstance().stream().map(ModelJsonEncoder::encodeBounds).toList(),
+                Json.mapToList(evidence.trainingExplorations(), InferenceJson::explorationJson),
+                Json.mapToList(evidence.validationExplorations(), InferenceJson::explorationJson),
+                inductiveOutcome.dependencies(),
                 /* counterexample= */ null,
                 /* execution= */ null);
     }
 
-    private static Findings withoutInvariant(
-            String why,
+    private static InferenceFindings findingsWithoutInvariant(
+            String reason,
             List<String> properties,
-            List<Exploration> validatedAt,
+            List<ExplorationJson> validationRuns,
             @Nullable CounterexampleToInduction counterexample,
             @Nullable JsonObject execution) {
-        return new Findings(
-                why,
+        return new InferenceFindings(
+                reason,
                 /* confirmed= */ false,
                 /* minimal= */ false,
                 properties,
@@ -140,36 +142,42 @@ public record InferenceJson(
                 /* inductiveAt= */ List.of(),
                 /* notInductiveAt= */ List.of(),
                 /* learnedFrom= */ List.of(),
-                validatedAt,
+                validationRuns,
                 /* needs= */ Map.of(),
                 counterexample,
                 execution);
     }
 
-    private static Exploration exploration(InferenceOutcome.Exploration search) {
-        return new Exploration(
-                ModelValues.bounds(search.instance()),
-                search.states(),
-                search.complete(),
-                search.violated());
+    private static ExplorationJson explorationJson(InferenceOutcome.Exploration exploration) {
+        return new ExplorationJson(
+                ModelJsonEncoder.encodeBounds(exploration.instance()),
+                exploration.stateCount(),
+                exploration.isComplete(),
+                exploration.violatedClaims());
     }
 
-    private static Lemma lemma(String model, InferenceOutcome.InferredLemma lemma) {
-        return new Lemma(
+    private static LemmaJson lemmaJson(String modelName, InferenceOutcome.InferredLemma lemma) {
+        return new LemmaJson(
                 lemma.name(),
                 lemma.comment(),
-                lemma.source(),
-                lemma.excludes().map(it -> counterexample(model, it)).orElse(null));
+                lemma.javaSource(),
+                lemma.excludedCounterexample()
+                        .map(it -> counterexampleJson(modelName, it))
+                        .orElse(null));
     }
 
-    private static CounterexampleToInduction counterexample(
-            String model, InferenceOutcome.Breach step) {
+    private static CounterexampleToInduction counterexampleJson(
+            String modelName, InferenceOutcome.InductionCounterexample violatingStep) {
         return new CounterexampleToInduction(
-                step.claim(),
-                step.lemma().orElse(null),
-                step.action(),
-                step.escape().orElse(null),
-                ModelValues.trace(
-                        model, step.instance(), "not-inductive", step.trace(), step.claim()));
+                violatingStep.claimName(),
+                violatingStep.lemmaDescription().orElse(null),
+                violatingStep.actionName(),
+                violatingStep.domainViolation().orElse(null),
+                ModelJsonEncoder.encodeTrace(
+                        modelName,
+                        violatingStep.instance(),
+                        "not-inductive",
+                        violatingStep.trace(),
+                        violatingStep.claimName()));
     }
 }

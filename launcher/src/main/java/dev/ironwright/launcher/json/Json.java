@@ -25,7 +25,7 @@ import java.util.function.Function;
 ///
 /// - A null component is written as `null`.
 /// - An empty [Optional] is omitted together with its key.
-/// - The keys of a [Section] are written directly into the enclosing object.
+/// - The keys of a [InlinedSection] are written directly into the enclosing object.
 /// - [SerializedName] overrides the name of a key.
 ///
 /// Component names are part of the documented output, so renaming one is a breaking change.
@@ -39,44 +39,46 @@ public final class Json {
                     .create();
 
     /// A group of keys that appears in the enclosing object instead of a nested one.
-    public interface Section {}
+    public interface InlinedSection {}
 
     private Json() {}
 
     /// Returns the record as one line of JSON.
-    public static String write(Record record) {
+    public static String serialize(Record record) {
         return GSON.toJson(record);
     }
 
     /// Converts each element of a collection.
-    static <T, R> List<R> list(Collection<T> elements, Function<? super T, R> convert) {
-        return elements.stream().map(convert).toList();
+    static <T, R> List<R> mapToList(Collection<T> elements, Function<? super T, R> converter) {
+        return elements.stream().map(converter).toList();
     }
 
     /// Returns a map with an entry for each element, in the order of the collection.
-    static <T, V> Map<String, V> map(
-            Collection<T> elements, Function<T, String> key, Function<T, V> value) {
+    static <T, V> Map<String, V> toOrderedMap(
+            Collection<T> elements, Function<T, String> keyFunction, Function<T, V> valueFunction) {
         var map = new LinkedHashMap<String, V>();
-        elements.forEach(element -> map.put(key.apply(element), value.apply(element)));
+        elements.forEach(
+                element -> map.put(keyFunction.apply(element), valueFunction.apply(element)));
         return map;
     }
 
     /// Converts the values of a map, and keeps their order.
-    static <T, V> Map<String, V> mapValues(Map<String, T> map, Function<T, V> convert) {
-        return map(map.entrySet(), Map.Entry::getKey, entry -> convert.apply(entry.getValue()));
+    static <T, V> Map<String, V> mapValues(Map<String, T> map, Function<T, V> converter) {
+        return toOrderedMap(
+                map.entrySet(), Map.Entry::getKey, entry -> converter.apply(entry.getValue()));
     }
 
     /// Returns a duration in seconds, truncated to milliseconds.
-    public static double seconds(Duration time) {
-        return time.toMillis() / 1e3;
+    public static double toSeconds(Duration duration) {
+        return duration.toMillis() / 1e3;
     }
 
     /// Returns the name of a constant in lower case, with hyphens between the words.
-    static String label(Enum<?> constant) {
+    static String kebabCaseName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static @Nullable Integer orNull(OptionalInt number) {
+    static @Nullable Integer valueOrNull(OptionalInt number) {
         return number.isPresent() ? number.getAsInt() : null;
     }
 
@@ -90,25 +92,25 @@ public final class Json {
 
         private static void writeComponents(JsonWriter out, Object record) throws IOException {
             for (var component : record.getClass().getRecordComponents()) {
-                var value = valueOf(component, record);
+                var value = componentValue(component, record);
                 if (value instanceof Optional<?> optional) {
                     if (optional.isEmpty()) {
                         continue;
                     }
                     value = optional.get();
                 }
-                if (value instanceof Section) {
+                if (value instanceof InlinedSection) {
                     writeComponents(out, value);
                 } else {
-                    out.name(key(component));
+                    out.name(jsonKeyOf(component));
                     GSON.toJson(value, adapterType(value), out);
                 }
             }
         }
 
-        private static String key(RecordComponent component) {
-            var name = component.getAccessor().getAnnotation(SerializedName.class);
-            return name == null ? component.getName() : name.value();
+        private static String jsonKeyOf(RecordComponent component) {
+            var serializedName = component.getAccessor().getAnnotation(SerializedName.class);
+            return serializedName == null ? component.getName() : serializedName.value();
         }
 
         /// Returns the type for which to look up a value's Gson adapter. All collections share
@@ -122,7 +124,7 @@ public final class Json {
             };
         }
 
-        private static @Nullable Object valueOf(RecordComponent component, Object record) {
+        private static @Nullable Object componentValue(RecordComponent component, Object record) {
             try {
                 var accessor = component.getAccessor();
                 accessor.setAccessible(true);

@@ -2,8 +2,8 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Model;
@@ -17,12 +17,12 @@ public final class ListJson {
     private ListJson() {}
 
     /// The built-in models.
-    public record Models(List<Entry> models) {}
+    public record BuiltInModels(List<ModelEntry> models) {}
 
     /// The protocols of a folder, each as an argument for `check`.
-    public record Protocols(List<String> protocols) {}
+    public record FolderProtocols(List<String> protocols) {}
 
-    record Entry(
+    record ModelEntry(
             String name,
             String summary,
             JsonObject bounds,
@@ -30,24 +30,25 @@ public final class ListJson {
             List<String> claims,
             List<String> configurations) {}
 
-    public static Models of(List<Library.Entry> entries) {
-        return new Models(Json.list(entries, ListJson::entry));
+    public static BuiltInModels of(List<Library.Entry> entries) {
+        return new BuiltInModels(Json.mapToList(entries, ListJson::modelEntry));
     }
 
-    private static Entry entry(Library.Entry entry) {
+    private static ModelEntry modelEntry(Library.Entry entry) {
         var model = Model.of(entry.type());
-        return new Entry(
+        return new ModelEntry(
                 entry.name(),
                 entry.summary(),
-                ItfTrace.bounds(model.bounds().values(model.bounds().read(Map.of()))),
+                ItfWriter.boundsJson(model.bounds().values(model.bounds().read(Map.of()))),
                 variantNames(entry, _ -> true),
-                ModelWords.properties(model),
+                ModelDescriptions.selectablePropertyNames(model),
                 variantNames(entry, Variant::isConfiguration));
     }
 
-    private static List<String> variantNames(Library.Entry entry, Predicate<Variant> filter) {
+    private static List<String> variantNames(
+            Library.Entry entry, Predicate<Variant> variantFilter) {
         return entry.variants().stream()
-                .filter(filter)
+                .filter(variantFilter)
                 .map(variant -> entry.name() + ":" + variant.name())
                 .toList();
     }

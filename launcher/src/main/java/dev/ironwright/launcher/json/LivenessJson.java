@@ -4,9 +4,9 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.ClaimResult;
-import dev.ironwright.invariants.liveness.LinkReport;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.ProofLinkReport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import java.util.List;
 /// @param lasso null unless a liveness claim is violated
 record LivenessJson(
         List<TemporalClaim> temporal, List<String> idleFairness, @Nullable LassoLoop lasso)
-        implements Json.Section {
+        implements Json.InlinedSection {
 
     record TemporalClaim(
             String claim,
@@ -26,19 +26,19 @@ record LivenessJson(
             List<String> notes,
             List<String> unneeded,
             List<String> provedBy,
-            List<List<Link>> chains,
+            List<List<ChainLinkJson>> chains,
             List<String> truncatedBy) {}
 
-    record Link(
+    record ChainLinkJson(
             String link,
             String helper,
             @Nullable String fairness,
             @Nullable String timing,
             int states,
             boolean sound,
-            List<Flaw> flaws) {}
+            List<ChainFlawJson> flaws) {}
 
-    record Flaw(String kind, @SerializedName("what") String description, int steps) {}
+    record ChainFlawJson(String kind, @SerializedName("what") String description, int steps) {}
 
     record LassoLoop(int loop, boolean stutters, List<FairnessCondition> fairness) {}
 
@@ -47,46 +47,52 @@ record LivenessJson(
 
     static LivenessJson of(LivenessReport result) {
         return new LivenessJson(
-                Json.list(result.claims(), LivenessJson::temporalClaim),
-                result.idle(),
+                Json.mapToList(result.claimResults(), LivenessJson::temporalClaim),
+                result.fairnessWarnings(),
                 result.report().verdict() instanceof Verdict.NotLive(var _, var _, var lasso)
-                        ? loop(lasso)
+                        ? lassoLoop(lasso)
                         : null);
     }
 
-    private static TemporalClaim temporalClaim(ClaimResult claim) {
+    private static TemporalClaim temporalClaim(LivenessClaimResult claimResult) {
         return new TemporalClaim(
-                claim.claim(),
-                claim.answer().label(),
-                claim.tuples(),
-                claim.notes(),
-                claim.unneeded(),
-                claim.provedBy(),
-                Json.list(claim.chains(), chain -> Json.list(chain.links(), LivenessJson::link)),
-                claim.truncations());
+                claimResult.claimName(),
+                claimResult.verdict().label(),
+                claimResult.bindingCount(),
+                claimResult.warnings(),
+                claimResult.unneededFairness(),
+                claimResult.fairnessUsedByProof(),
+                Json.mapToList(
+                        claimResult.chainReports(),
+                        chain -> Json.mapToList(chain.linkReports(), LivenessJson::chainLinkJson)),
+                claimResult.truncatingBounds());
     }
 
-    private static Link link(LinkReport link) {
-        return new Link(
-                link.name(),
-                link.helper(),
-                link.fairness().orElse(null),
-                link.timing().orElse(null),
-                link.states(),
-                link.sound(),
-                Json.list(
-                        link.flaws(),
-                        it -> new Flaw(Json.label(it.kind()), it.what(), it.trace().length() - 1)));
+    private static ChainLinkJson chainLinkJson(ProofLinkReport linkReport) {
+        return new ChainLinkJson(
+                linkReport.name(),
+                linkReport.helpfulStep(),
+                linkReport.coveringFairness().orElse(null),
+                linkReport.timeDependence().orElse(null),
+                linkReport.stateCount(),
+                linkReport.isValid(),
+                Json.mapToList(
+                        linkReport.flaws(),
+                        it ->
+                                new ChainFlawJson(
+                                        Json.kebabCaseName(it.kind()),
+                                        it.description(),
+                                        it.trace().length() - 1)));
     }
 
-    private static LassoLoop loop(Lasso lasso) {
+    private static LassoLoop lassoLoop(Lasso lasso) {
         return new LassoLoop(
                 lasso.loop(),
                 lasso.stutters(),
-                Json.list(
+                Json.mapToList(
                         lasso.duties(),
                         it ->
                                 new FairnessCondition(
-                                        it.condition(), Json.label(it.how()), it.state())));
+                                        it.condition(), Json.kebabCaseName(it.how()), it.state())));
     }
 }

@@ -5,8 +5,8 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.mutation.MutantOutcome;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.protocols.loader.Sources;
 
 import org.jspecify.annotations.Nullable;
@@ -31,24 +31,26 @@ public record MutationJson(
         int untried,
         Map<String, List<Integer>> kills,
         List<MutantResult> mutants,
-        @Nullable Saved saved) {
+        @Nullable SavedMutantsJson saved) {
 
     /// The mutants written by `--save`, and the mutant assigned to each student.
-    public record Saved(String folder, List<Integer> mutants, Map<String, Integer> students) {
-        public static Saved of(Path folder, List<Trial> mutants, Map<String, Trial> students) {
-            return new Saved(
+    public record SavedMutantsJson(
+            String folder, List<Integer> mutants, Map<String, Integer> students) {
+        public static SavedMutantsJson of(
+                Path folder, List<MutantTrial> mutants, Map<String, MutantTrial> mutantByStudent) {
+            return new SavedMutantsJson(
                     folder.toString(),
-                    Json.list(mutants, trial -> trial.mutant().id()),
-                    Json.mapValues(students, trial -> trial.mutant().id()));
+                    Json.mapToList(mutants, trial -> trial.mutant().id()),
+                    Json.mapValues(mutantByStudent, trial -> trial.mutant().id()));
         }
     }
 
     /// The output if the unmodified model fails its check, so that no mutant is tested.
-    public record OriginalFails(SearchJson search, Optional<ErrorJson> error) {
-        public static OriginalFails of(
-                String model, Report report, Optional<JsonObject> trace, Sources sources) {
-            return new OriginalFails(
-                    SearchJson.of(model, report, trace, List.of()),
+    public record OriginalModelFailure(SearchJson search, Optional<ErrorJson> error) {
+        public static OriginalModelFailure of(
+                String modelName, Report report, Optional<JsonObject> trace, Sources sources) {
+            return new OriginalModelFailure(
+                    SearchJson.of(modelName, report, trace, List.of()),
                     ErrorJson.of(report.verdict(), sources));
         }
     }
@@ -66,26 +68,29 @@ public record MutationJson(
             @Nullable Integer steps,
             @Nullable String message) {}
 
-    public static MutationJson of(String model, MutationReport report, Optional<Saved> saved) {
-        var originalReport = report.original();
+    public static MutationJson of(
+            String modelName, MutationReport report, Optional<SavedMutantsJson> savedMutants) {
+        var originalReport = report.originalReport();
         return new MutationJson(
-                model,
-                ModelValues.bounds(originalReport.instance()),
+                modelName,
+                ModelJsonEncoder.encodeBounds(originalReport.instance()),
                 VerdictJson.of(originalReport.verdict(), originalReport.instance()),
                 originalReport.census().distinct(),
-                report.score(),
-                report.killed().size(),
-                report.survived().size(),
-                report.stopped().size(),
-                report.same().size(),
-                report.uncompilable().size(),
-                report.mutants() - report.trials().size(),
-                Json.mapValues(report.kills(), killed -> Json.list(killed, it -> it.id())),
-                Json.list(report.trials(), MutationJson::mutantResult),
-                saved.orElse(null));
+                report.mutationScore(),
+                report.killedTrials().size(),
+                report.survivingTrials().size(),
+                report.trialsStoppedAtLimit().size(),
+                report.equivalentTrials().size(),
+                report.uncompilableTrials().size(),
+                report.mutantCount() - report.trials().size(),
+                Json.mapValues(
+                        report.mutantsByKiller(),
+                        killedMutants -> Json.mapToList(killedMutants, it -> it.id())),
+                Json.mapToList(report.trials(), MutationJson::mutantResult),
+                savedMutants.orElse(null));
     }
 
-    private static MutantResult mutantResult(Trial trial) {
+    private static MutantResult mutantResult(MutantTrial trial) {
         var mutant = trial.mutant();
         return new MutantResult(
                 mutant.id(),
@@ -95,20 +100,20 @@ public record MutationJson(
                 mutant.place().file(),
                 mutant.place().line(),
                 mutant.diff(),
-                trial.fate().label(),
-                trial.fate().killers(),
-                counterexampleSteps(trial.fate()),
-                errorMessage(trial.fate()));
+                trial.outcome().label(),
+                trial.outcome().killerNames(),
+                counterexampleSteps(trial.outcome()),
+                errorMessage(trial.outcome()));
     }
 
     private static @Nullable Integer counterexampleSteps(MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByClaim(var _, int steps) -> steps;
-            case MutantOutcome.ByDeadlock(int steps) -> steps;
-            case MutantOutcome.ByGoal _, MutantOutcome.ByMistake _ -> null;
+            case MutantOutcome.KilledByClaim(var _, int stepCount) -> stepCount;
+            case MutantOutcome.KilledByDeadlock(int stepCount) -> stepCount;
+            case MutantOutcome.KilledByGoal _, MutantOutcome.KilledByError _ -> null;
             case MutantOutcome.Survived _,
-                    MutantOutcome.Same _,
-                    MutantOutcome.Stopped _,
+                    MutantOutcome.Equivalent _,
+                    MutantOutcome.StoppedAtLimit _,
                     MutantOutcome.Uncompilable _ ->
                     null;
         };
@@ -116,11 +121,16 @@ public record MutationJson(
 
     private static @Nullable String errorMessage(MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByMistake(var mistake) -> mistake.what();
-            case MutantOutcome.Uncompilable(var error) -> error;
-            case MutantOutcome.ByClaim _, MutantOutcome.ByDeadlock _, MutantOutcome.ByGoal _ ->
+            case MutantOutcome.KilledByError(var modelError) -> modelError.what();
+            case MutantOutcome.Uncompilable(var compileError) -> compileError;
+            case MutantOutcome.KilledByClaim _,
+                    MutantOutcome.KilledByDeadlock _,
+                    MutantOutcome.KilledByGoal _ ->
                     null;
-            case MutantOutcome.Survived _, MutantOutcome.Same _, MutantOutcome.Stopped _ -> null;
+            case MutantOutcome.Survived _,
+                    MutantOutcome.Equivalent _,
+                    MutantOutcome.StoppedAtLimit _ ->
+                    null;
         };
     }
 }

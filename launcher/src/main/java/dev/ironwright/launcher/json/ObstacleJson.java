@@ -25,26 +25,29 @@ public record ObstacleJson(
 
     /// Converts the obstacles of unreachable goals.
     ///
-    /// @param toItf returns an obstacle's trace in the Informal Trace Format
+    /// @param traceEncoder returns an obstacle's trace in the Informal Trace Format
     public static List<ObstacleJson> of(
             List<GoalObstacle> obstacles,
             Instance instance,
-            Function<GoalObstacle, JsonObject> toItf) {
-        return Json.list(
+            Function<GoalObstacle, JsonObject> traceEncoder) {
+        return Json.mapToList(
                 obstacles,
                 obstacle ->
                         new ObstacleJson(
-                                obstacle.goal(),
-                                Json.list(obstacle.steps(), index -> index + 1),
-                                Json.list(obstacle.disabled(), it -> disabledStep(it, instance)),
-                                toItf.apply(obstacle)));
+                                obstacle.goalName(),
+                                Json.mapToList(
+                                        obstacle.progressStepIndices(), stepIndex -> stepIndex + 1),
+                                Json.mapToList(
+                                        obstacle.blockedActions(),
+                                        it -> disabledStep(it, instance)),
+                                traceEncoder.apply(obstacle)));
     }
 
-    private static DisabledStep disabledStep(Disabled step, Instance instance) {
+    private static DisabledStep disabledStep(Disabled disabledAction, Instance instance) {
         return new DisabledStep(
-                TraceEvent.call(step.action(), instance),
-                step.host().map(HostId::toString).orElse(null),
-                step.packet().map(ModelValues::value).orElse(null),
-                step.reason());
+                TraceEvent.formatActionCall(disabledAction.action(), instance),
+                disabledAction.host().map(HostId::toString).orElse(null),
+                disabledAction.packet().map(ModelJsonEncoder::encodeValue).orElse(null),
+                disabledAction.reason());
     }
 }

@@ -11,16 +11,16 @@ record PruningJson(
         @SerializedName("leftOut") List<PrunedStates> pruned,
         @SerializedName("beyond") List<String> violatedConstraints,
         long stoppedByClocks)
-        implements Json.Section {
+        implements Json.InlinedSection {
 
     record PrunedStates(String constraint, long states, boolean atLeast) {}
 
-    static PruningJson of(Edge edge) {
+    static PruningJson of(Edge pruningStatistics) {
         return new PruningJson(
-                Json.list(
-                        edge.leftOut(),
+                Json.mapToList(
+                        pruningStatistics.leftOut(),
                         it -> new PrunedStates(it.constraint(), it.states(), it.atLeast())),
-                edge.beyond(),
-                edge.stopped());
+                pruningStatistics.beyond(),
+                pruningStatistics.stopped());
     }
 }

@@ -2,64 +2,71 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
-import dev.ironwright.invariants.reduction.LiptonReduction.Reduced;
+import dev.ironwright.invariants.reduction.IoEventLog;
+import dev.ironwright.invariants.reduction.LiptonReduction.ReducedLog;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.List;
 
 /// The output of `reduce --format json`.
 public record ReductionJson(
-        String file, String verdict, List<EventJson> events, Json.Section result) {
+        String file, String verdict, List<EventJson> events, Json.InlinedSection result) {
 
-    record Reordering(List<Move> moves, List<AtomicStep> steps) implements Json.Section {}
+    record Reordering(List<EventMove> moves, List<AtomicStep> steps)
+            implements Json.InlinedSection {}
 
-    record Move(EventJson event, String direction, List<EventJson> past) {}
+    record EventMove(EventJson event, String direction, List<EventJson> past) {}
 
     record AtomicStep(String host, int step, List<EventJson> events) {}
 
-    record Violation(
+    record RuleViolation(
             String rule,
             EventJson first,
             @SerializedName("firstPlace") int firstPosition,
             EventJson second,
             @SerializedName("secondPlace") int secondPosition)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
     /// Returns the output for a log that was reordered into atomic steps.
-    public static ReductionJson of(String file, EventLog log, Reduced reduced) {
-        var moves =
-                Json.list(
-                        reduced.moves(),
+    public static ReductionJson of(String fileName, IoEventLog eventLog, ReducedLog reduction) {
+        var eventMoves =
+                Json.mapToList(
+                        reduction.eventMoves(),
                         it ->
-                                new Move(
+                                new EventMove(
                                         EventJson.of(it.event()),
                                         it.direction(),
-                                        convert(it.past())));
-        var steps =
-                Json.list(
-                        reduced.steps(),
-                        it -> new AtomicStep(it.host(), it.step(), convert(it.events())));
+                                        eventsToJson(it.passedEvents())));
+        var atomicSteps =
+                Json.mapToList(
+                        reduction.atomicSteps(),
+                        it ->
+                                new AtomicStep(
+                                        it.host(), it.stepNumber(), eventsToJson(it.events())));
         return new ReductionJson(
-                file, "reduced", convert(log.events()), new Reordering(moves, steps));
+                fileName,
+                "reduced",
+                eventsToJson(eventLog.events()),
+                new Reordering(eventMoves, atomicSteps));
     }
 
     /// Returns the output for a log that violates the reduction obligation.
-    public static ReductionJson of(String file, EventLog log, ReductionViolation violation) {
+    public static ReductionJson of(
+            String fileName, IoEventLog eventLog, ReductionViolation violation) {
         return new ReductionJson(
-                file,
+                fileName,
                 "refused",
-                convert(log.events()),
-                new Violation(
+                eventsToJson(eventLog.events()),
+                new RuleViolation(
                         violation.rule().label(),
-                        EventJson.of(violation.first()),
-                        violation.place() + 1,
-                        EventJson.of(violation.second()),
-                        violation.otherPlace() + 1));
+                        EventJson.of(violation.firstEvent()),
+                        violation.firstEventIndex() + 1,
+                        EventJson.of(violation.secondEvent()),
+                        violation.secondEventIndex() + 1));
     }
 
-    private static List<EventJson> convert(List<IoEvent> events) {
-        return Json.list(events, EventJson::of);
+    private static List<EventJson> eventsToJson(List<IoEvent> events) {
+        return Json.mapToList(events, EventJson::of);
     }
 }

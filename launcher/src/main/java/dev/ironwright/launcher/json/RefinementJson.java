@@ -4,8 +4,8 @@ import com.google.gson.JsonElement;
 
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
 
 import org.jspecify.annotations.Nullable;
@@ -14,37 +14,41 @@ import java.util.List;
 
 /// The `refinement` entry: a counterexample mapped to the states and steps of the abstract
 /// specification.
-record RefinementJson(List<JsonElement> states, List<List<String>> steps, List<Attempt> nearest) {
+record RefinementJson(
+        List<JsonElement> states, List<List<String>> steps, List<AbstractStepAttempt> nearest) {
 
-    record Attempt(List<String> actions, JsonElement after, List<Difference> differences) {}
+    record AbstractStepAttempt(
+            List<String> actions, JsonElement after, List<FieldDifference> differences) {}
 
-    record Difference(String field, String allowed, String found) {}
+    record FieldDifference(String field, String allowed, String found) {}
 
     /// Returns null unless a refinement is violated.
     static @Nullable RefinementJson of(Verdict verdict) {
-        return verdict instanceof Verdict.Violated violated
-                ? violated.beside().map(RefinementJson::of).orElse(null)
+        return verdict instanceof Verdict.Violated violation
+                ? violation.beside().map(RefinementJson::of).orElse(null)
                 : null;
     }
 
-    private static RefinementJson of(AbstractRun run) {
+    private static RefinementJson of(AbstractRun abstractRun) {
         return new RefinementJson(
-                Json.list(run.states(), ModelValues::value),
-                Json.list(run.steps(), step -> Json.list(step, RefinementJson::formatAction)),
-                Json.list(run.nearest(), RefinementJson::attempt));
+                Json.mapToList(abstractRun.states(), ModelJsonEncoder::encodeValue),
+                Json.mapToList(
+                        abstractRun.steps(),
+                        step -> Json.mapToList(step, RefinementJson::formatAction)),
+                Json.mapToList(abstractRun.nearest(), RefinementJson::attemptJson));
     }
 
-    private static Attempt attempt(AbstractRun.Attempt attempt) {
-        return new Attempt(
-                Json.list(attempt.actions(), RefinementJson::formatAction),
-                ModelValues.value(attempt.after()),
-                Json.list(
+    private static AbstractStepAttempt attemptJson(AbstractRun.Attempt attempt) {
+        return new AbstractStepAttempt(
+                Json.mapToList(attempt.actions(), RefinementJson::formatAction),
+                ModelJsonEncoder.encodeValue(attempt.after()),
+                Json.mapToList(
                         attempt.differences(),
-                        it -> new Difference(it.field(), it.allowed(), it.found())));
+                        it -> new FieldDifference(it.field(), it.allowed(), it.found())));
     }
 
     private static String formatAction(Action<?> action) {
-        return ValueText.call(
-                action.getClass().getSimpleName(), Trees.fields((Record) action).fields());
+        return ValueText.formatAsCall(
+                action.getClass().getSimpleName(), ValueTrees.fieldsOf((Record) action).fields());
     }
 }

@@ -4,10 +4,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.scenario.AnswerGrade;
-import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -23,73 +23,81 @@ public record ScenarioJson(
         JsonObject bounds,
         boolean passed,
         List<String> steps,
-        List<Note> notes,
-        List<Check> checks,
+        List<NoteJson> notes,
+        List<AssertionResultJson> checks,
         List<String> problems,
-        @SerializedName("way") @Nullable Continuation continuation,
+        @SerializedName("way") @Nullable ContinuationJson continuation,
         @Nullable JsonObject trace,
-        List<Question> questions) {
+        List<QuestionJson> questions) {
 
-    record Note(int after, String text) {}
+    record NoteJson(int after, String text) {}
 
-    record Check(int after, String assertion, boolean passed, @Nullable String found) {}
+    record AssertionResultJson(
+            int after, String assertion, boolean passed, @Nullable String found) {}
 
-    record Question(
+    record QuestionJson(
             int after,
             @SerializedName("place") String path,
             @Nullable String answer,
             String result) {}
 
-    record Continuation(boolean found, boolean complete, List<String> steps) {}
+    record ContinuationJson(boolean found, boolean complete, List<String> steps) {}
 
     /// Converts the result of a replay.
     ///
-    /// @param search the result of the search for a continuation, if one was requested
+    /// @param searchResult the result of the search for a continuation, if one was requested
     /// @param trace all steps, in the Informal Trace Format
     public static ScenarioJson of(
-            ReplayResult replay,
-            Optional<Way> search,
+            ReplayResult replayResult,
+            Optional<PathResult> searchResult,
             Instance instance,
             Optional<JsonObject> trace) {
-        var scenario = replay.scenario();
+        var scenario = replayResult.scenario();
         return new ScenarioJson(
                 scenario.title(),
-                scenario.story(),
-                scenario.model(),
-                ModelValues.bounds(instance),
-                replay.passed() && replay.count(AnswerGrade.OPEN) == 0,
+                scenario.description(),
+                scenario.modelName(),
+                ModelJsonEncoder.encodeBounds(instance),
+                replayResult.passed()
+                        && replayResult.countQuestionsWithGrade(AnswerGrade.OPEN) == 0,
                 stepLines(scenario.lines()),
-                Json.list(replay.notes(), it -> new Note(it.position(), it.line().text())),
-                Json.list(replay.checks(), ScenarioJson::check),
-                List.copyOf(replay.problems()),
-                search.map(it -> continuationOf(it, instance)).orElse(null),
+                Json.mapToList(
+                        replayResult.notes(), it -> new NoteJson(it.stepCount(), it.line().text())),
+                Json.mapToList(replayResult.checkResults(), ScenarioJson::assertionResultJson),
+                List.copyOf(replayResult.failureMessages()),
+                searchResult.map(it -> continuationOf(it, instance)).orElse(null),
                 trace.orElse(null),
-                Json.list(replay.questions(), ScenarioJson::question));
+                Json.mapToList(replayResult.questions(), ScenarioJson::questionJson));
     }
 
-    private static Check check(ReplayResult.CheckResult check) {
-        return new Check(
-                check.position(),
-                check.line().assertion().toString(),
-                check.passed(),
-                check.found().orElse(null));
+    private static AssertionResultJson assertionResultJson(ReplayResult.CheckResult checkResult) {
+        return new AssertionResultJson(
+                checkResult.stepCount(),
+                checkResult.line().assertion().toString(),
+                checkResult.passed(),
+                checkResult.failureMessage().orElse(null));
     }
 
-    private static Question question(ReplayResult.Question question) {
-        return new Question(
-                question.position(),
-                question.line().place(),
+    private static QuestionJson questionJson(ReplayResult.GradedQuestion question) {
+        return new QuestionJson(
+                question.stepCount(),
+                question.line().valuePath(),
                 question.line().answer().map(Object::toString).orElse(null),
-                Json.label(question.answer()));
+                Json.kebabCaseName(question.grade()));
     }
 
-    private static Continuation continuationOf(Way search, Instance instance) {
-        return search instanceof Way.Found(var trace, var _)
-                ? new Continuation(true, false, stepLines(Scenario.steps(instance, trace)))
-                : new Continuation(false, search instanceof Way.None, List.of());
+    private static ContinuationJson continuationOf(PathResult searchResult, Instance instance) {
+        return searchResult instanceof PathResult.PathFound(var trace, var _)
+                ? new ContinuationJson(
+                        true, false, stepLines(Scenario.stepLinesOf(instance, trace)))
+                : new ContinuationJson(
+                        false, searchResult instanceof PathResult.Unreachable, List.of());
     }
 
-    private static List<String> stepLines(List<Line> lines) {
-        return lines.stream().filter(Line.Play.class::isInstance).map(Line::toString).toList();
+    private static List<String> stepLines(List<ScenarioLine> lines) {
+        return lines.stream()
+                .filter(ScenarioLine.StepLine.class::isInstance)
+                .map(ScenarioLine::toString)
+                .toList();
     }
 }

@@ -24,7 +24,7 @@ record SearchJson(
         @Nullable String model,
         JsonObject bounds,
         VerdictJson verdict,
-        Statistics statistics,
+        SearchStatisticsJson statistics,
         @Nullable String search,
         String partialOrder,
         String partialOrderWhy,
@@ -34,9 +34,9 @@ record SearchJson(
         @Nullable Integer shrunkFrom,
         @Nullable ForecastJson forecast,
         @Nullable JsonObject trace)
-        implements Json.Section {
+        implements Json.InlinedSection {
 
-    record Statistics(
+    record SearchStatisticsJson(
             BigInteger distinctStates,
             @Nullable Long generatedStates,
             @Nullable Integer depth,
@@ -51,38 +51,38 @@ record SearchJson(
             @Nullable Long setBytes,
             @Nullable Long queueBytes,
             long diskBytes)
-            implements Json.Section {}
+            implements Json.InlinedSection {}
 
-    /// @param sourceWarnings the compiler's warnings, which follow those of the search
+    /// @param compilerWarnings the compiler's warnings, which follow those of the search
     static SearchJson of(
-            String model,
+            String modelName,
             Report report,
             Optional<JsonObject> trace,
-            List<Diagnostic> sourceWarnings) {
+            List<Diagnostic> compilerWarnings) {
         var instance = report.instance();
         return new SearchJson(
-                model,
-                ModelValues.bounds(instance),
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
                 VerdictJson.of(report.verdict(), instance, report.exploredAll()),
-                statistics(report.census(), report.symmetry(), report.plan().workers()),
+                statisticsJson(report.census(), report.symmetry(), report.plan().workers()),
                 report.plan().order().label(),
                 onOrOff(report.partialOrder().reduced()),
                 report.partialOrder().why(),
                 RefinementJson.of(report.verdict()),
-                Json.list(violatedClaims(report), it -> ClaimFailureJson.of(it, instance)),
-                WarningJson.of(report, sourceWarnings),
-                Json.orNull(report.remarks().shrunkFrom()),
+                Json.mapToList(violatedClaims(report), it -> ClaimFailureJson.of(it, instance)),
+                WarningJson.of(report, compilerWarnings),
+                Json.valueOrNull(report.remarks().shrunkFrom()),
                 report.remarks().forecast().map(ForecastJson::of).orElse(null),
                 trace.orElse(null));
     }
 
     /// Returns the values for a search that could not start.
-    static SearchJson notStarted(Optional<String> model) {
+    static SearchJson ofUnstartedSearch(Optional<String> modelName) {
         return new SearchJson(
-                model.orElse(null),
+                modelName.orElse(null),
                 new JsonObject(),
                 VerdictJson.ERROR,
-                statistics(new Census(0, 0, 0, 0, 0, Duration.ZERO), SymmetryUse.NONE, 0),
+                statisticsJson(new Census(0, 0, 0, 0, 0, Duration.ZERO), SymmetryUse.NONE, 0),
                 /* search= */ null,
                 onOrOff(PartialOrderUse.NONE.reduced()),
                 PartialOrderUse.NONE.why(),
@@ -95,29 +95,30 @@ record SearchJson(
     }
 
     private static List<BrokenClaim> violatedClaims(Report report) {
-        return report.verdict() instanceof Verdict.Violated violated
-                ? new StateClaims(report.instance()).broken(violated.trace())
+        return report.verdict() instanceof Verdict.Violated violation
+                ? new StateClaims(report.instance()).broken(violation.trace())
                 : List.of();
     }
 
-    private static Statistics statistics(Census census, SymmetryUse symmetry, int workers) {
-        boolean explicit = census.symbolic().isEmpty();
-        var footprint = census.footprint();
-        return new Statistics(
-                census.states(),
-                explicit ? census.generated() : null,
-                census.hasDepth() ? census.depth() : null,
-                onOrOff(symmetry.reduced()),
-                symmetry.why(),
-                census.cells(),
-                Json.seconds(census.elapsed()),
-                workers,
-                Math.abs(census.collisionProbability()),
-                census.identity() == Storage.Identity.EXACT,
-                footprint.memory(),
-                explicit ? footprint.set() + footprint.tree() : null,
-                explicit ? footprint.queue() : null,
-                footprint.disk());
+    private static SearchStatisticsJson statisticsJson(
+            Census searchStatistics, SymmetryUse symmetryUse, int workerCount) {
+        boolean isExplicitSearch = searchStatistics.symbolic().isEmpty();
+        var memoryFootprint = searchStatistics.footprint();
+        return new SearchStatisticsJson(
+                searchStatistics.states(),
+                isExplicitSearch ? searchStatistics.generated() : null,
+                searchStatistics.hasDepth() ? searchStatistics.depth() : null,
+                onOrOff(symmetryUse.reduced()),
+                symmetryUse.why(),
+                searchStatistics.cells(),
+                Json.toSeconds(searchStatistics.elapsed()),
+                workerCount,
+                Math.abs(searchStatistics.collisionProbability()),
+                searchStatistics.identity() == Storage.Identity.EXACT,
+                memoryFootprint.memory(),
+                isExplicitSearch ? memoryFootprint.set() + memoryFootprint.tree() : null,
+                isExplicitSearch ? memoryFootprint.queue() : null,
+                memoryFootprint.disk());
     }
 
     private static String onOrOff(boolean enabled) {

@@ -25,7 +25,7 @@ public record SimulationJson(
         long seed,
         long walks,
         long steps,
-        Lengths lengths,
+        WalkLengths lengths,
         double seconds,
         boolean guided,
         @SerializedName("reach") WalkCoverage coverage,
@@ -36,7 +36,7 @@ public record SimulationJson(
         List<String> undecided,
         Optional<ErrorJson> error) {
 
-    record Lengths(int shortest, double mean, int longest) {}
+    record WalkLengths(int shortest, double mean, int longest) {}
 
     record WalkCoverage(
             long hostStates, long localSteps, Map<String, Long> actions, List<String> goals) {}
@@ -45,32 +45,35 @@ public record SimulationJson(
     ///
     /// @param trace the counterexample, in the Informal Trace Format
     public static SimulationJson of(
-            String model,
+            String modelName,
             Instance instance,
             Sources sources,
             WalkReport report,
             Optional<JsonObject> trace) {
-        var lengths = report.lengths();
-        var reach = report.reach();
+        var walkLengths = report.lengths();
+        var walkCoverage = report.reach();
         return new SimulationJson(
-                model,
-                ModelValues.bounds(instance),
+                modelName,
+                ModelJsonEncoder.encodeBounds(instance),
                 VerdictJson.of(report.verdict(), instance),
                 report.plan().seed(),
-                lengths.walks(),
-                lengths.steps(),
-                new Lengths(lengths.shortest(), lengths.mean(), lengths.longest()),
-                Json.seconds(report.elapsed()),
+                walkLengths.walks(),
+                walkLengths.steps(),
+                new WalkLengths(walkLengths.shortest(), walkLengths.mean(), walkLengths.longest()),
+                Json.toSeconds(report.elapsed()),
                 report.plan().choice() == WalkPlan.Choice.GUIDED,
                 new WalkCoverage(
-                        reach.hostStates(), reach.localSteps(), reach.actions(), reach.goals()),
-                Json.orNull(report.shrunkFrom()),
+                        walkCoverage.hostStates(),
+                        walkCoverage.localSteps(),
+                        walkCoverage.actions(),
+                        walkCoverage.goals()),
+                Json.valueOrNull(report.shrunkFrom()),
                 trace.orElse(null),
-                report.verdict() instanceof Verdict.Violated violated
-                        ? new StateClaims(instance).leavingOut(violated.trace().last())
+                report.verdict() instanceof Verdict.Violated violation
+                        ? new StateClaims(instance).leavingOut(violation.trace().last())
                         : List.of(),
                 BoundJson.of(instance),
-                Undecided.of(instance.model(), reach.goals()),
+                Undecided.of(instance.model(), walkCoverage.goals()),
                 ErrorJson.of(report.verdict(), sources));
     }
 }

@@ -9,8 +9,8 @@ record SymbolicTrialJson(BigInteger distinctStates, double seconds, boolean conc
 
     static SymbolicTrialJson of(SymbolicTrial trial) {
         return new SymbolicTrialJson(
-                trial.census().states(),
-                Json.seconds(trial.census().elapsed()),
-                trial.conclusive());
+                trial.statistics().states(),
+                Json.toSeconds(trial.statistics().elapsed()),
+                trial.isConclusive());
     }
 }

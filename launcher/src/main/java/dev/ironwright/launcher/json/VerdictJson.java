@@ -12,25 +12,29 @@ import java.util.Map;
 /// The keys that describe a verdict.
 ///
 /// @param complete whether every state within the bounds was explored
-record VerdictJson(String verdict, boolean complete, Subject subject) implements Json.Section {
+record VerdictJson(String verdict, boolean complete, ClaimSubject subject)
+        implements Json.InlinedSection {
 
-    static final VerdictJson ERROR = new VerdictJson("error", false, Subject.NONE);
+    static final VerdictJson ERROR = new VerdictJson("error", false, ClaimSubject.NONE);
 
     /// The violated claim and its components, or the first unreached goal.
-    record Subject(@Nullable String property, @Nullable Map<String, JsonElement> tuple)
-            implements Json.Section {
-        static final Subject NONE = new Subject(null, null);
+    record ClaimSubject(@Nullable String property, @Nullable Map<String, JsonElement> tuple)
+            implements Json.InlinedSection {
+        static final ClaimSubject NONE = new ClaimSubject(null, null);
 
-        static Subject of(Verdict verdict, Instance instance) {
+        static ClaimSubject of(Verdict verdict, Instance instance) {
             return switch (verdict) {
-                case Verdict.Violated(var property, var claim, var _, var _) ->
-                        new Subject(property, ModelValues.tuple(claim, instance));
-                case Verdict.NotLive(var property, var claim, var _) ->
-                        new Subject(property, ModelValues.tuple(claim, instance));
-                case Verdict.BrokenLink(var property, var claim, var _, var _, var _) ->
-                        new Subject(property, ModelValues.tuple(claim, instance));
-                case Verdict.Unreached(var goals) ->
-                        new Subject(goals.stream().findFirst().orElse(null), null);
+                case Verdict.Violated(var claimName, var claim, var _, var _) ->
+                        new ClaimSubject(
+                                claimName, ModelJsonEncoder.encodeBinding(claim, instance));
+                case Verdict.NotLive(var claimName, var claim, var _) ->
+                        new ClaimSubject(
+                                claimName, ModelJsonEncoder.encodeBinding(claim, instance));
+                case Verdict.BrokenLink(var claimName, var claim, var _, var _, var _) ->
+                        new ClaimSubject(
+                                claimName, ModelJsonEncoder.encodeBinding(claim, instance));
+                case Verdict.Unreached(var unreachedGoals) ->
+                        new ClaimSubject(unreachedGoals.stream().findFirst().orElse(null), null);
                 case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Deadlock _, Verdict.Failed _ ->
                         NONE;
             };
@@ -41,8 +45,9 @@ record VerdictJson(String verdict, boolean complete, Subject subject) implements
         return of(verdict, instance, impliesCompleteSearch(verdict));
     }
 
-    static VerdictJson of(Verdict verdict, Instance instance, boolean complete) {
-        return new VerdictJson(verdict.label(), complete, Subject.of(verdict, instance));
+    static VerdictJson of(Verdict verdict, Instance instance, boolean isSearchComplete) {
+        return new VerdictJson(
+                verdict.label(), isSearchComplete, ClaimSubject.of(verdict, instance));
     }
 
     private static boolean impliesCompleteSearch(Verdict verdict) {

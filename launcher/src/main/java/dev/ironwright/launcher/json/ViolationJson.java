@@ -13,7 +13,7 @@ import java.util.Optional;
 /// An element of `violations` in the output of `check --keep-going`.
 public record ViolationJson(
         String verdict,
-        VerdictJson.Subject subject,
+        VerdictJson.ClaimSubject subject,
         @SerializedName("beyond") List<String> violatedConstraints,
         @Nullable JsonObject trace) {
 
@@ -23,7 +23,7 @@ public record ViolationJson(
     public static ViolationJson of(Report report, Optional<JsonObject> trace) {
         return new ViolationJson(
                 report.verdict().label(),
-                VerdictJson.Subject.of(report.verdict(), report.instance()),
+                VerdictJson.ClaimSubject.of(report.verdict(), report.instance()),
                 report.remarks().edge().beyond(),
                 trace.orElse(null));
     }

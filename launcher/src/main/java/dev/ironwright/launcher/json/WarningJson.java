@@ -3,7 +3,7 @@ package dev.ironwright.launcher.json;
 import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.report.Warnings;
+import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.protocols.loader.Diagnostic;
 
 import java.util.ArrayList;
@@ -15,18 +15,19 @@ record WarningJson(
         String kind,
         @SerializedName("of") String subject,
         String text,
-        Optional<ErrorJson.Location> location) {
+        Optional<ErrorJson.SourceLocation> location) {
 
     /// Returns the search's warnings, such as vacuous claims, followed by the compiler's.
-    static List<WarningJson> of(Report report, List<Diagnostic> sourceWarnings) {
+    static List<WarningJson> of(Report report, List<Diagnostic> compilerWarnings) {
         var warnings = new ArrayList<WarningJson>();
-        for (var warning : Warnings.of(report)) {
-            var kind = Json.label(warning.kind());
+        for (var warning : CheckWarnings.of(report)) {
+            var kind = Json.kebabCaseName(warning.kind());
             warnings.add(
-                    new WarningJson(kind, warning.of(), warning.text() + ".", Optional.empty()));
+                    new WarningJson(
+                            kind, warning.subjectName(), warning.text() + ".", Optional.empty()));
         }
-        for (var warning : sourceWarnings) {
-            var location = Optional.of(ErrorJson.Location.of(warning));
+        for (var warning : compilerWarnings) {
+            var location = Optional.of(ErrorJson.SourceLocation.of(warning));
             warnings.add(new WarningJson("source", warning.file(), warning.message(), location));
         }
         return warnings;

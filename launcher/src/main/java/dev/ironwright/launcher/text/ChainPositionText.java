@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.Words.count;
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import dev.ironwright.invariants.internal.check.LivenessDetails;
-import dev.ironwright.invariants.liveness.ChainHistory;
-import dev.ironwright.invariants.liveness.ChainPosition;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.liveness.ProofChainHistory;
+import dev.ironwright.invariants.liveness.ProofChainPosition;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.protocols.model.Instance;
 
@@ -21,36 +21,40 @@ public record ChainPositionText(Instance instance, AnsiStyle style) {
     /// Returns, for each chain, one line per change of link.
     ///
     /// @param firstStateNumber the display number of the first state
-    public List<String> lines(List<ChainHistory> histories, int firstStateNumber) {
+    public List<String> lines(List<ProofChainHistory> chainHistories, int firstStateNumber) {
         var lines = new ArrayList<String>();
-        var historiesInChain = histories.stream().filter(ChainPositionText::entersChain).toList();
+        var historiesInChain =
+                chainHistories.stream().filter(ChainPositionText::entersChain).toList();
         for (var history : historiesInChain) {
-            lines.add("  " + ModelWords.tuple(history.tuple(), instance));
+            lines.add(
+                    "  "
+                            + ModelDescriptions.formatClaimInstance(
+                                    history.chainInstance(), instance));
             lines.addAll(lines(history, firstStateNumber));
         }
-        int outsideChainCount = histories.size() - historiesInChain.size();
+        int outsideChainCount = chainHistories.size() - historiesInChain.size();
         if (outsideChainCount > 0) {
             lines.add(
                     "  and "
-                            + count(outsideChainCount, "tuple")
+                            + formatCount(outsideChainCount, "tuple")
                             + " for which the trace never enters the chain");
         }
         return lines;
     }
 
-    private static boolean entersChain(ChainHistory history) {
-        return history.states().stream()
-                .anyMatch(position -> !(position instanceof ChainPosition.Outside));
+    private static boolean entersChain(ProofChainHistory history) {
+        return history.positions().stream()
+                .anyMatch(position -> !(position instanceof ProofChainPosition.OutsideChain));
     }
 
-    private List<String> lines(ChainHistory history, int firstStateNumber) {
+    private List<String> lines(ProofChainHistory history, int firstStateNumber) {
         var lines = new ArrayList<String>();
-        var previousPosition = Optional.<ChainPosition>empty();
-        for (int i = 0; i < history.states().size(); i++) {
-            var position = history.states().get(i);
+        var previousPosition = Optional.<ProofChainPosition>empty();
+        for (int i = 0; i < history.positions().size(); i++) {
+            var position = history.positions().get(i);
             if (!previousPosition.equals(Optional.of(position))) {
                 lines.addAll(
-                        fold(
+                        wrap(
                                 "%6d  %s"
                                         .formatted(
                                                 firstStateNumber + i, describe(position, history)),
@@ -61,17 +65,17 @@ public record ChainPositionText(Instance instance, AnsiStyle style) {
         return lines;
     }
 
-    private String describe(ChainPosition position, ChainHistory history) {
+    private String describe(ProofChainPosition position, ProofChainHistory history) {
         return switch (position) {
-            case ChainPosition.Outside() -> "in no link";
-            case ChainPosition.InLink(var link, var name, var awaitedSteps) ->
+            case ProofChainPosition.OutsideChain() -> "in no link";
+            case ProofChainPosition.InLink(var linkIndex, var linkName, var awaitedSteps) ->
                     "link %d of %d: %s; waits for %s"
                             .formatted(
-                                    link + 1,
-                                    history.links().size(),
-                                    name,
-                                    LivenessDetails.awaited(awaitedSteps));
-            case ChainPosition.Reached() -> style.good("reached");
+                                    linkIndex + 1,
+                                    history.linkNames().size(),
+                                    linkName,
+                                    LivenessDetails.describeAwaitedStep(awaitedSteps));
+            case ProofChainPosition.GoalReached() -> style.styleSuccess("reached");
         };
     }
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.Words.count;
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import static java.util.Comparator.reverseOrder;
 
@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.reduction.Totality;
+import dev.ironwright.invariants.reduction.TotalityReport;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 
 import java.util.ArrayList;
@@ -32,63 +32,75 @@ public final class CoverageText {
 
     public List<String> lines() {
         var lines = new ArrayList<String>();
-        var width = coverage.actions().stream().mapToInt(a -> a.action().length()).max().orElse(0);
-        var row = "  %-" + Math.max(width, 6) + "s %,15d %15s";
+        var actionNameWidth =
+                coverage.actions().stream()
+                        .mapToInt(actionCoverage -> actionCoverage.action().length())
+                        .max()
+                        .orElse(0);
+        var rowFormat = "  %-" + Math.max(actionNameWidth, 6) + "s %,15d %15s";
         boolean isExplicitSearch = report.census().symbolic().isEmpty();
         lines.add(
-                style.strong(
-                        ("  %-" + Math.max(width, 6) + "s %15s %15s")
+                style.bold(
+                        ("  %-" + Math.max(actionNameWidth, 6) + "s %15s %15s")
                                 .formatted("action", "enabled", "new states")));
         for (var action : coverage.actions()) {
             lines.add(
-                    row.formatted(
+                    rowFormat.formatted(
                             action.action(),
                             action.enabled(),
-                            isExplicitSearch ? count(action.fresh()) : "-"));
-            for (var reason : skipReasonsByCount(action)) {
+                            isExplicitSearch ? formatCount(action.fresh()) : "-"));
+            for (var skipReason : skipReasonsByCount(action)) {
                 lines.addAll(
-                        fold(
+                        wrap(
                                 "      "
-                                        + style.faint(
-                                                "skipped %,d times: ".formatted(reason.getValue())),
+                                        + style.dim(
+                                                "skipped %,d times: "
+                                                        .formatted(skipReason.getValue())),
                                 "",
-                                List.of(reason.getKey())));
+                                List.of(skipReason.getKey())));
             }
         }
-        for (var claim : coverage.claims()) {
-            lines.add(line(claim));
-            claim.premises()
-                    .forEach((part, times) ->
-                            lines.add("      \"%s\" applied %,d times".formatted(part, times)));
+        for (var claimCoverage : coverage.claims()) {
+            lines.add(claimCoverageLine(claimCoverage));
+            claimCoverage
+                    .premises()
+                    .forEach((premise, applicationCount) ->
+                            lines.add(
+                                    "      \"%s\" applied %,d times"
+                                            .formatted(premise, applicationCount)));
         }
         return lines;
     }
 
     /// Reports whether each action is total, and whether it can be treated as atomic.
-    public List<String> totality() {
-        return Totality.of(report).stream().flatMap(action -> total(action).stream()).toList();
+    public List<String> totalityLines() {
+        return TotalityReport.ofEachAction(report).stream()
+                .flatMap(totality -> actionTotalityLines(totality).stream())
+                .toList();
     }
 
-    private List<String> total(Totality action) {
-        long skips = action.skips().values().stream().mapToLong(it -> it).sum();
-        var counts =
+    private List<String> actionTotalityLines(TotalityReport totality) {
+        long skipCount =
+                totality.disabledCountsByReason().values().stream().mapToLong(it -> it).sum();
+        var countsText =
                 "%s: %s, %,d moves, %,d stutters, %,d skips"
                         .formatted(
-                                action.total() ? "total" : style.bad("not total"),
-                                count(action.cells(), "evaluation"),
-                                action.moves(),
-                                action.stays(),
-                                skips);
-        var reducibility = action.reducibility();
-        return fold(
-                "  " + style.strong(action.action()) + " ",
+                                totality.isTotal() ? "total" : style.styleError("not total"),
+                                formatCount(totality.evaluationCount(), "evaluation"),
+                                totality.transitionCount(),
+                                totality.stutterCount(),
+                                skipCount);
+        var reducibility = totality.reducibility();
+        return wrap(
+                "  " + style.bold(totality.actionName()) + " ",
                 "; ",
                 List.of(
-                        counts,
-                        reducibility.words()
+                        countsText,
+                        reducibility.description()
                                 + reducibility
-                                        .refusal()
-                                        .map(why -> ", and is atomic: " + why)
+                                        .irreducibleReason()
+                                        .map(irreducibleReason ->
+                                                ", and is atomic: " + irreducibleReason)
                                         .orElse("")));
     }
 
@@ -100,8 +112,10 @@ public final class CoverageText {
                 .toList();
     }
 
-    private String line(ClaimCoverage claim) {
+    private String claimCoverageLine(ClaimCoverage claimCoverage) {
         return "  %s was evaluated for %s"
-                .formatted(style.strong(claim.claim()), count(claim.tuples(), "tuple"));
+                .formatted(
+                        style.bold(claimCoverage.claim()),
+                        formatCount(claimCoverage.tuples(), "tuple"));
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.protocols.model.Instance;
@@ -20,24 +20,28 @@ public final class HeaderText {
     }
 
     /// Returns the model's name, bounds and size, and a command that repeats the run.
-    public List<String> header(String name, Instance instance, String rerunCommand) {
+    public List<String> headerLines(String modelName, Instance instance, String rerunCommand) {
         var lines = new ArrayList<String>();
-        var bounds = ModelWords.settings(ModelWords.bounds(instance));
+        var boundsText = ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
         lines.addAll(
-                LineWrapper.fold(
-                        style.strong(name) + (bounds.isEmpty() ? "" : "  " + bounds), "  "));
-        var details = new ArrayList<String>();
-        if (ModelWords.hasMessages(instance.model())) {
-            details.add(instance.setup().network().label() + " network");
+                LineWrapper.wrap(
+                        style.bold(modelName) + (boundsText.isEmpty() ? "" : "  " + boundsText),
+                        "  "));
+        var modelFacts = new ArrayList<String>();
+        if (ModelDescriptions.hasMessages(instance.model())) {
+            modelFacts.add(instance.setup().network().label() + " network");
         }
-        details.add(count(instance.hosts().size(), "host"));
-        details.add(count(ModelWords.invariants(instance.model()).size(), "claim"));
-        var goals = ModelWords.goals(instance.model()).size();
-        if (goals > 0) {
-            details.add(count(goals, "goal"));
+        modelFacts.add(formatCount(instance.hosts().size(), "host"));
+        modelFacts.add(
+                formatCount(
+                        ModelDescriptions.safetyAndLivenessNames(instance.model()).size(),
+                        "claim"));
+        var goalCount = ModelDescriptions.goalNames(instance.model()).size();
+        if (goalCount > 0) {
+            modelFacts.add(formatCount(goalCount, "goal"));
         }
-        lines.addAll(LineWrapper.fold("  ", " · ", details));
-        lines.add("  " + style.faint("rerun: ") + rerunCommand);
+        lines.addAll(LineWrapper.wrap("  ", " · ", modelFacts));
+        lines.add("  " + style.dim("rerun: ") + rerunCommand);
         return lines;
     }
 }

@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.console.ProgressLine;
 
 import java.time.Duration;
@@ -19,13 +19,13 @@ public final class ProgressText implements Progress.Listener {
     private static final Duration FORECAST_DELAY = Duration.ofSeconds(5);
     private static final double MIN_FORECAST_STATES = 2e7;
 
-    private final ProgressLine line;
+    private final ProgressLine progressLine;
 
     /// The cumulative number of states at each depth.
-    private final List<Long> levels = new ArrayList<>();
+    private final List<Long> cumulativeStatesByDepth = new ArrayList<>();
 
-    public ProgressText(ProgressLine line) {
-        this.line = line;
+    public ProgressText(ProgressLine progressLine) {
+        this.progressLine = progressLine;
     }
 
     @Override
@@ -33,60 +33,62 @@ public final class ProgressText implements Progress.Listener {
         switch (progress) {
             case Progress.Began _ -> {}
             case Progress.Snapshot snapshot -> {
-                recordLevel(snapshot.census());
-                line.print(() -> describe(snapshot) + forecastSuffix(snapshot.census()));
+                recordStatesAtDepth(snapshot.census());
+                progressLine.print(() -> describe(snapshot) + forecastSuffix(snapshot.census()));
             }
-            case Progress.Ended _ -> line.done();
+            case Progress.Ended _ -> progressLine.erase();
         }
     }
 
     /// Records the number of distinct states found so far whenever the search reaches a new
     /// depth. The count is exact, because progress is reported before any deeper state is
     /// found.
-    private void recordLevel(Census census) {
-        if (census.depth() == levels.size() + 1) {
-            levels.add(census.distinct());
-        } else if (census.depth() <= levels.size() && census.depth() == 1) {
-            levels.clear();
+    private void recordStatesAtDepth(Census searchStatistics) {
+        if (searchStatistics.depth() == cumulativeStatesByDepth.size() + 1) {
+            cumulativeStatesByDepth.add(searchStatistics.distinct());
+        } else if (searchStatistics.depth() <= cumulativeStatesByDepth.size()
+                && searchStatistics.depth() == 1) {
+            cumulativeStatesByDepth.clear();
         }
     }
 
     /// Returns a forecast of the total number of states, once a search has run for a while.
-    private String forecastSuffix(Census census) {
-        if (census.elapsed().compareTo(FORECAST_DELAY) < 0 || census.symbolic().isPresent()) {
+    private String forecastSuffix(Census searchStatistics) {
+        if (searchStatistics.elapsed().compareTo(FORECAST_DELAY) < 0
+                || searchStatistics.symbolic().isPresent()) {
             return "";
         }
-        return Forecast.ofTotals(levels)
-                .map(it -> it.atLeast(census.distinct()))
+        return Forecast.ofTotals(cumulativeStatesByDepth)
+                .map(it -> it.atLeast(searchStatistics.distinct()))
                 .filter(it -> it.states() > MIN_FORECAST_STATES && it.share() < 0.5)
-                .map(it -> " · " + EstimateDocument.forecast(it))
+                .map(it -> " · " + EstimateDocument.describeForecast(it))
                 .orElse("");
     }
 
     private static String describe(Progress.Snapshot snapshot) {
-        var census = snapshot.census();
-        if (census.symbolic().isPresent()) {
+        var searchStatistics = snapshot.census();
+        if (searchStatistics.symbolic().isPresent()) {
             return "%s  %s distinct · %s nodes · %s host steps · %s · %s"
                     .formatted(
-                            phase(snapshot.phase()),
-                            count(census.states()),
-                            count(census.symbolic().get().nodes()),
-                            count(census.cells()),
-                            Words.duration(census.elapsed()),
-                            Words.memory(snapshot.memory()));
+                            phaseLabel(snapshot.phase()),
+                            formatCount(searchStatistics.states()),
+                            formatCount(searchStatistics.symbolic().get().nodes()),
+                            formatCount(searchStatistics.cells()),
+                            TextFormat.formatDuration(searchStatistics.elapsed()),
+                            TextFormat.formatMemory(snapshot.memory()));
         }
         return "%s  %s distinct · %s generated · %s queued · depth %s · %s/s · %s"
                 .formatted(
-                        phase(snapshot.phase()),
-                        count(census.distinct()),
-                        count(census.generated()),
-                        count(census.queued()),
-                        count(census.depth()),
-                        count(Math.round(census.rate())),
-                        Words.memory(snapshot.memory()));
+                        phaseLabel(snapshot.phase()),
+                        formatCount(searchStatistics.distinct()),
+                        formatCount(searchStatistics.generated()),
+                        formatCount(searchStatistics.queued()),
+                        formatCount(searchStatistics.depth()),
+                        formatCount(Math.round(searchStatistics.rate())),
+                        TextFormat.formatMemory(snapshot.memory()));
     }
 
-    private static String phase(Progress.Phase phase) {
+    private static String phaseLabel(Progress.Phase phase) {
         return switch (phase) {
             case INITIAL_STATES -> "initial states";
             case SEARCH -> "searching";

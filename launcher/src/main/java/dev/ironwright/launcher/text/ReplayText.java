@@ -1,16 +1,16 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
+import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.itf.ItfReplay.Answer;
-import dev.ironwright.invariants.itf.ItfReplay.Reason;
-import dev.ironwright.invariants.liveness.ChainProgress;
-import dev.ironwright.invariants.report.DisabledActions;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.itf.ItfReplay.RejectionReason;
+import dev.ironwright.invariants.itf.ItfReplay.ReplayResult;
+import dev.ironwright.invariants.liveness.ProofChainProgress;
+import dev.ironwright.invariants.report.DisabledActionSummary;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.model.Instance;
@@ -21,57 +21,57 @@ import java.util.List;
 /// Reports whether a model accepts a stored trace and, if not, where the two diverge.
 public final class ReplayText {
 
-    private final String model;
+    private final String modelName;
     private final Instance instance;
     private final AnsiStyle style;
 
-    /// @param model as named on the command line
-    public ReplayText(String model, Instance instance, AnsiStyle style) {
-        this.model = model;
+    /// @param modelName as named on the command line
+    public ReplayText(String modelName, Instance instance, AnsiStyle style) {
+        this.modelName = modelName;
         this.instance = instance;
         this.style = style;
     }
 
-    public List<String> lines(Answer result) {
-        return switch (result) {
-            case Answer.Accepted(var trace) -> {
-                var steps = Words.count(trace.length() - 1L, "step");
-                var lines = new ArrayList<>(chainProgress(trace));
+    public List<String> lines(ReplayResult replayResult) {
+        return switch (replayResult) {
+            case ReplayResult.Accepted(var trace) -> {
+                var stepCountText = TextFormat.formatCount(trace.length() - 1L, "step");
+                var lines = new ArrayList<>(chainProgressLines(trace));
                 lines.addAll(
-                        fold(
-                                style.good("Accepted: ")
-                                        + model
+                        wrap(
+                                style.styleSuccess("Accepted: ")
+                                        + modelName
                                         + " allows this trace of "
-                                        + steps
+                                        + stepCountText
                                         + ". "
                                         + lastStateSentence(trace),
                                 "  "));
                 yield lines;
             }
-            case Answer.NoSuchStart(var changes) -> {
+            case ReplayResult.NoMatchingInitialState(var stateDifferences) -> {
                 var lines =
-                        rejection(
+                        rejectionLines(
                                 1,
-                                model
+                                modelName
                                         + " has no such initial state. The closest one"
                                         + " differs in:");
-                lines.addAll(new TraceText(style).changes(changes));
+                lines.addAll(new TraceText(style).formatChanges(stateDifferences));
                 yield lines;
             }
-            case Answer.Refused(var prefix, var event, var reason) ->
-                    rejection(prefix.length() + 1, event, reason);
+            case ReplayResult.Rejected(var acceptedPrefix, var event, var reason) ->
+                    rejectionLines(acceptedPrefix.length() + 1, event, reason);
         };
     }
 
     /// Formats, for each liveness proof chain, the stages of the chain that the trace passes
     /// through.
-    private List<String> chainProgress(Trace trace) {
-        var histories = new ChainProgress(instance).along(trace.states());
-        if (histories.isEmpty()) {
+    private List<String> chainProgressLines(Trace trace) {
+        var chainHistories = new ProofChainProgress(instance).historiesAlong(trace.states());
+        if (chainHistories.isEmpty()) {
             return List.of();
         }
         var lines = new ArrayList<>(List.of("Progress along the liveness proof chains:"));
-        lines.addAll(new ChainPositionText(instance, style).lines(histories, 1));
+        lines.addAll(new ChainPositionText(instance, style).lines(chainHistories, 1));
         lines.add("");
         return lines;
     }
@@ -80,47 +80,56 @@ public final class ReplayText {
     private String lastStateSentence(Trace trace) {
         return new StateClaims(instance)
                 .violation(trace.last())
-                .map(broken ->
-                        ModelWords.tuple(broken.tuple(), instance) + " is false in the last state.")
+                .map(violation ->
+                        ModelDescriptions.formatClaimInstance(violation.tuple(), instance)
+                                + " is false in the last state.")
                 .orElse("The last state satisfies all invariants.");
     }
 
-    private List<String> rejection(int state, TraceEvent event, Reason reason) {
+    private List<String> rejectionLines(int stateNumber, TraceEvent event, RejectionReason reason) {
         return switch (reason) {
-            case Reason.AnotherStep(var matchingSteps) -> {
-                var steps = matchingSteps.stream().map(TraceEvent::words).distinct().toList();
-                yield rejection(
-                        state,
+            case RejectionReason.StepMismatch(var matchingSteps) -> {
+                var stepDescriptions =
+                        matchingSteps.stream().map(TraceEvent::describe).distinct().toList();
+                yield rejectionLines(
+                        stateNumber,
                         "%s does not lead to this state, but %s does."
-                                .formatted(describe(event), Words.list(steps)));
+                                .formatted(
+                                        describe(event), TextFormat.joinWithAnd(stepDescriptions)));
             }
-            case Reason.AnotherState(var nearestState, var changes) -> {
+            case RejectionReason.StateMismatch(var nearestEvent, var stateDifferences) -> {
                 var lines =
-                        rejection(
-                                state,
-                                nearestState.words()
+                        rejectionLines(
+                                stateNumber,
+                                nearestEvent.describe()
                                         + " is enabled, but leads to another state. The"
                                         + " trace differs from it in:");
-                lines.addAll(new TraceText(style).changes(changes));
+                lines.addAll(new TraceText(style).formatChanges(stateDifferences));
                 yield lines;
             }
-            case Reason.NotEnabled(var disabled) -> {
-                var lines = rejection(state, describe(event) + " is not enabled:");
-                DisabledActions.lines(instance, disabled)
-                        .forEach(it -> lines.addAll(fold("  " + it, "    ")));
+            case RejectionReason.NotEnabled(var disabledActions) -> {
+                var lines = rejectionLines(stateNumber, describe(event) + " is not enabled:");
+                DisabledActionSummary.describeAsLines(instance, disabledActions)
+                        .forEach(it -> lines.addAll(wrap("  " + it, "    ")));
                 yield lines;
             }
-            case Reason.Unknown() ->
-                    rejection(state, model + " has no step that matches " + describe(event) + ".");
+            case RejectionReason.UnknownActionOrHost() ->
+                    rejectionLines(
+                            stateNumber,
+                            modelName + " has no step that matches " + describe(event) + ".");
         };
     }
 
     private static String describe(TraceEvent event) {
-        return event.words();
+        return event.describe();
     }
 
-    private List<String> rejection(int state, String reason) {
-        var head = style.bad("Not accepted") + " at state " + Words.count(state) + ": ";
-        return new ArrayList<>(fold(head + reason, "  "));
+    private List<String> rejectionLines(int stateNumber, String reason) {
+        var linePrefix =
+                style.styleError("Not accepted")
+                        + " at state "
+                        + TextFormat.formatCount(stateNumber)
+                        + ": ";
+        return new ArrayList<>(wrap(linePrefix + reason, "  "));
     }
 }

@@ -1,19 +1,19 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
+import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.invariants.scenario.AnswerGrade;
-import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -37,210 +37,240 @@ public final class ScenarioText {
 
     /// Formats a replayed scenario.
     ///
-    /// @param model the model as named on the command line
-    public List<String> lines(ReplayResult replayResult, String model) {
+    /// @param modelName the model as named on the command line
+    public List<String> lines(ReplayResult replayResult, String modelName) {
         var lines = new ArrayList<String>();
-        lines.add(style.strong(replayResult.scenario().title()));
-        replayResult.scenario().story().lines().forEach(lines::add);
+        lines.add(style.bold(replayResult.scenario().title()));
+        replayResult.scenario().description().lines().forEach(lines::add);
         lines.add("");
-        lines.addAll(fold("", "  ", List.of(model, bounds(replayResult.scenario()))));
+        lines.addAll(
+                wrap("", "  ", List.of(modelName, nonDefaultBoundsText(replayResult.scenario()))));
         lines.add("");
         replayResult
                 .trace()
                 .ifPresent(trace ->
                         lines.addAll(
                                 new TraceText(style)
-                                        .lines(
+                                        .formatLines(
                                                 TraceTree.of(trace, instance),
-                                                position ->
-                                                        annotationsAt(replayResult, position))));
-        lines.addAll(hiddenSteps(replayResult));
+                                                stepsTaken ->
+                                                        annotationsAt(replayResult, stepsTaken))));
+        lines.addAll(hiddenStepLines(replayResult));
         lines.add("");
-        lines.addAll(verdict(replayResult));
+        lines.addAll(verdictLines(replayResult));
         return lines;
     }
 
     /// Lists the steps that follow an unanswered question. The resulting states are omitted,
     /// because they would reveal the answer.
-    private List<String> hiddenSteps(ReplayResult replayResult) {
+    private List<String> hiddenStepLines(ReplayResult replayResult) {
         var lines = new ArrayList<String>();
-        int visibleSteps = replayResult.trace().map(trace -> trace.transitions().size()).orElse(-1);
-        if (replayResult.next().isEmpty() || visibleSteps < 0 && replayResult.stop().isPresent()) {
+        int visibleStepCount =
+                replayResult.trace().map(trace -> trace.transitions().size()).orElse(-1);
+        if (replayResult.firstUnsolvedQuestion().isEmpty()
+                || visibleStepCount < 0 && replayResult.earlyStop().isPresent()) {
             return lines;
         }
         lines.add(
                 INDENT
-                        + style.faint(
+                        + style.dim(
                                 "The remaining states are hidden until the question"
                                         + " is answered."));
-        int position = 0;
+        int stepsTaken = 0;
         for (var line : replayResult.scenario().lines()) {
-            position += line instanceof Line.Play ? 1 : 0;
-            if (position > visibleSteps) {
-                lines.addAll(hiddenSteps(replayResult, line, position));
+            stepsTaken += line instanceof ScenarioLine.StepLine ? 1 : 0;
+            if (stepsTaken > visibleStepCount) {
+                lines.addAll(hiddenStepLines(replayResult, line, stepsTaken));
             }
         }
         return lines;
     }
 
-    private List<String> hiddenSteps(ReplayResult replayResult, Line line, int position) {
+    private List<String> hiddenStepLines(
+            ReplayResult replayResult, ScenarioLine line, int stepsTaken) {
         return switch (line) {
-            case Line.Play play ->
-                    fold(
-                            style.faint("%4d".formatted(position + 1)) + "  ",
+            case ScenarioLine.StepLine stepLine ->
+                    wrap(
+                            style.dim("%4d".formatted(stepsTaken + 1)) + "  ",
                             "  ",
-                            List.of(play.toString()));
-            case Line.Note note -> note(note);
-            case Line.Ask ask ->
+                            List.of(stepLine.toString()));
+            case ScenarioLine.NoteLine note -> noteLines(note);
+            case ScenarioLine.QuestionLine questionLine ->
                     replayResult.questions().stream()
-                            .filter(each -> each.line().equals(ask))
-                            .flatMap(each -> question(each).stream())
+                            .filter(question -> question.line().equals(questionLine))
+                            .flatMap(question -> questionLines(question).stream())
                             .toList();
-            case Line.Check _, Line.Start _, Line.Lift _, Line.Blank _ -> List.of();
+            case ScenarioLine.CheckLine _,
+                    ScenarioLine.StartLine _,
+                    ScenarioLine.LiftBoundsLine _,
+                    ScenarioLine.BlankOrComment _ ->
+                    List.of();
         };
     }
 
     /// Formats the bounds that differ from the model's defaults.
-    private String bounds(Scenario scenario) {
-        return scenario.within(instance).settings().entrySet().stream()
+    private String nonDefaultBoundsText(Scenario scenario) {
+        return scenario.withBoundsOf(instance).boundSettings().entrySet().stream()
                 .map(bound -> bound.getKey() + "=" + bound.getValue())
                 .collect(joining(" "));
     }
 
     /// Formats the notes, assertions and questions that follow the given number of steps, in
     /// file order.
-    private List<String> annotationsAt(ReplayResult replayResult, int position) {
-        var lines = new TreeMap<Integer, List<String>>();
+    private List<String> annotationsAt(ReplayResult replayResult, int stepsTaken) {
+        var textByLineNumber = new TreeMap<Integer, List<String>>();
         for (var note : replayResult.notes()) {
-            if (note.position() == position) {
-                lines.put(note.line().number(), note(note.line()));
+            if (note.stepCount() == stepsTaken) {
+                textByLineNumber.put(note.line().lineNumber(), noteLines(note.line()));
             }
         }
-        if (replayResult.scenario().stepsWithinBounds().orElse(-1) == position) {
-            lines.put(
+        if (replayResult.scenario().stepCountWithinBounds().orElse(-1) == stepsTaken) {
+            textByLineNumber.put(
                     Integer.MAX_VALUE,
                     List.of(
                             INDENT
-                                    + style.careful(
+                                    + style.styleWarning(
                                             "The following steps leave the checked bounds.")));
         }
-        for (var check : replayResult.checks()) {
-            if (check.position() == position) {
-                lines.put(check.line().number(), check(check));
+        for (var checkResult : replayResult.checkResults()) {
+            if (checkResult.stepCount() == stepsTaken) {
+                textByLineNumber.put(checkResult.line().lineNumber(), assertionLines(checkResult));
             }
         }
         for (var question : replayResult.questions()) {
-            if (question.position() == position) {
-                lines.put(question.line().number(), question(question));
+            if (question.stepCount() == stepsTaken) {
+                textByLineNumber.put(question.line().lineNumber(), questionLines(question));
             }
         }
-        return lines.values().stream().flatMap(List::stream).toList();
+        return textByLineNumber.values().stream().flatMap(List::stream).toList();
     }
 
-    private List<String> note(Line.Note note) {
+    private List<String> noteLines(ScenarioLine.NoteLine note) {
         var text = note.text().replace('\n', ' ');
-        return fold(INDENT + style.careful("* "), "", List.of(text));
+        return wrap(INDENT + style.styleWarning("* "), "", List.of(text));
     }
 
-    private List<String> question(ReplayResult.Question question) {
-        var mark =
-                switch (question.answer()) {
-                    case RIGHT -> style.good("✓ ");
-                    case WRONG, NO_SUCH_PLACE -> style.bad("✗ ");
-                    case OPEN -> style.careful("? ");
+    private List<String> questionLines(ReplayResult.GradedQuestion question) {
+        var statusMark =
+                switch (question.grade()) {
+                    case RIGHT -> style.styleSuccess("✓ ");
+                    case WRONG, NO_SUCH_PLACE -> style.styleError("✗ ");
+                    case OPEN -> style.styleWarning("? ");
                 };
-        return fold(
-                INDENT + mark, "", List.of(question.line().toString().replaceFirst("ask: ", "")));
-    }
-
-    private List<String> check(ReplayResult.CheckResult check) {
-        var text = check.line().assertion().toString();
-        var mark = check.passed() ? style.good("✓ ") : style.bad("✗ ");
-        return fold(
-                INDENT + mark,
+        return wrap(
+                INDENT + statusMark,
                 "",
-                List.of(text + check.found().map(found -> ": " + found).orElse("")));
+                List.of(question.line().toString().replaceFirst("ask: ", "")));
     }
 
-    private List<String> verdict(ReplayResult replayResult) {
+    private List<String> assertionLines(ReplayResult.CheckResult checkResult) {
+        var text = checkResult.line().assertion().toString();
+        var statusMark = checkResult.passed() ? style.styleSuccess("✓ ") : style.styleError("✗ ");
+        return wrap(
+                INDENT + statusMark,
+                "",
+                List.of(
+                        text
+                                + checkResult
+                                        .failureMessage()
+                                        .map(actualValue -> ": " + actualValue)
+                                        .orElse("")));
+    }
+
+    private List<String> verdictLines(ReplayResult replayResult) {
         var lines = new ArrayList<String>();
         if (!replayResult.passed()) {
-            var answers = replayResult.problems().size() == replayResult.count(AnswerGrade.WRONG);
+            var hasOnlyWrongAnswers =
+                    replayResult.failureMessages().size()
+                            == replayResult.countQuestionsWithGrade(AnswerGrade.WRONG);
             lines.add(
-                    style.bad(
-                            answers
+                    style.styleError(
+                            hasOnlyWrongAnswers
                                     ? "Some answers are incorrect:"
                                     : "The scenario does not match the model:"));
-            replayResult.problems().forEach(each -> each.lines().forEach(l -> lines.add("  " + l)));
+            replayResult
+                    .failureMessages()
+                    .forEach(problem ->
+                            problem.lines().forEach(problemLine -> lines.add("  " + problemLine)));
         }
-        int open = replayResult.count(AnswerGrade.OPEN);
-        if (open > 0) {
-            var path = replayResult.first(AnswerGrade.OPEN).orElseThrow().line().place();
+        int openQuestionCount = replayResult.countQuestionsWithGrade(AnswerGrade.OPEN);
+        if (openQuestionCount > 0) {
+            var questionPath =
+                    replayResult
+                            .firstQuestionWithGrade(AnswerGrade.OPEN)
+                            .orElseThrow()
+                            .line()
+                            .valuePath();
             lines.addAll(
-                    fold(
-                            style.careful(Words.count(open, "open question") + ".")
+                    wrap(
+                            style.styleWarning(
+                                            TextFormat.formatCount(
+                                                            openQuestionCount, "open question")
+                                                    + ".")
                                     + " Write each answer after its question, such as `ask: "
-                                    + path
+                                    + questionPath
                                     + " == VALUE`, and replay the scenario.",
                             "  "));
         }
         if (!lines.isEmpty()) {
             return lines;
         }
-        int steps = replayResult.trace().map(trace -> trace.transitions().size()).orElse(0);
-        return fold(
-                style.good("Replayed: ")
-                        + Words.count(steps, "step")
+        int stepCount = replayResult.trace().map(trace -> trace.transitions().size()).orElse(0);
+        return wrap(
+                style.styleSuccess("Replayed: ")
+                        + TextFormat.formatCount(stepCount, "step")
                         + ", "
-                        + Words.count(replayResult.checks().size(), "assertion")
-                        + answers(replayResult)
+                        + TextFormat.formatCount(replayResult.checkResults().size(), "assertion")
+                        + rightAnswersSuffix(replayResult)
                         + "; no unexpected violation.",
                 "  ");
     }
 
-    private static String answers(ReplayResult replayResult) {
-        int answers = replayResult.questions().size();
-        return answers == 0 ? "" : ", " + Words.count(answers, "right answer");
+    private static String rightAnswersSuffix(ReplayResult replayResult) {
+        int answerCount = replayResult.questions().size();
+        return answerCount == 0 ? "" : ", " + TextFormat.formatCount(answerCount, "right answer");
     }
 
     /// Reports the result of searching for a continuation of the scenario.
     ///
-    /// @param target a description of the target state
-    public String search(Way result, String target) {
-        return switch (result) {
-            case Way.Found(var trace, var _) when trace.transitions().isEmpty() ->
-                    style.good("Already reached: ") + target + ".";
-            case Way.Found(var trace, var _) ->
-                    style.good("Shortest continuation to ")
-                            + target
+    /// @param targetDescription a description of the target state
+    public String searchResultSentence(PathResult searchResult, String targetDescription) {
+        return switch (searchResult) {
+            case PathResult.PathFound(var trace, var _) when trace.transitions().isEmpty() ->
+                    style.styleSuccess("Already reached: ") + targetDescription + ".";
+            case PathResult.PathFound(var trace, var _) ->
+                    style.styleSuccess("Shortest continuation to ")
+                            + targetDescription
                             + ", "
-                            + Words.count(trace.transitions().size(), "step")
+                            + TextFormat.formatCount(trace.transitions().size(), "step")
                             + ":";
-            case Way.None(var census) ->
-                    style.bad("No continuation leads to ")
-                            + target
+            case PathResult.Unreachable(var searchStatistics) ->
+                    style.styleError("No continuation leads to ")
+                            + targetDescription
                             + ": all "
-                            + Words.count(census.distinct(), "state")
+                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
                             + " reachable from here were explored.";
-            case Way.Unknown(var limit, var census) ->
-                    style.careful("Not found: ")
-                            + target
+            case PathResult.Inconclusive(var reachedLimit, var searchStatistics) ->
+                    style.styleWarning("Not found: ")
+                            + targetDescription
                             + ". The search reached its limit on "
-                            + limit.name().toLowerCase(Locale.ROOT)
+                            + reachedLimit.name().toLowerCase(Locale.ROOT)
                             + " after "
-                            + Words.count(census.distinct(), "state")
+                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
                             + ".";
-            case Way.Failed(var error, var _) ->
-                    style.bad("The model failed during the search: ") + error.what();
+            case PathResult.ModelFailed(var error, var _) ->
+                    style.styleError("The model failed during the search: ") + error.what();
         };
     }
 
     /// Returns the steps of a continuation in scenario syntax.
-    public List<String> steps(Way result) {
-        return result instanceof Way.Found(var trace, var _) ? steps(trace) : List.of();
+    public List<String> stepLines(PathResult searchResult) {
+        return searchResult instanceof PathResult.PathFound(var trace, var _)
+                ? stepLines(trace)
+                : List.of();
     }
 
-    private List<String> steps(Trace trace) {
-        return Scenario.steps(instance, trace).stream().map(line -> "  " + line).toList();
+    private List<String> stepLines(Trace trace) {
+        return Scenario.stepLinesOf(instance, trace).stream().map(line -> "  " + line).toList();
     }
 }

@@ -11,10 +11,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.Induction;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.mutation.MutantRunner;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
@@ -117,8 +117,8 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(
                         Checker.class,
-                        Liveness.class,
-                        RandomWalks.class,
+                        LivenessChecker.class,
+                        RandomWalkSimulator.class,
                         Induction.class,
                         Mutator.class,
                         MutantRunner.class,

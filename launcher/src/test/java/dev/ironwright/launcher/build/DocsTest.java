@@ -42,7 +42,7 @@ class DocsTest {
 
     @Test
     void distributionIncludesEveryFileThatItsDocsLinkTo(@TempDir Path home) throws IOException {
-        var files = Documentation.files(ROOT);
+        var files = Documentation.documentationFiles(ROOT);
         for (var file : files) {
             Files.createDirectories(home.resolve(file).getParent());
             Files.copy(ROOT.resolve(file), home.resolve(file));
@@ -52,7 +52,7 @@ class DocsTest {
                 assertEquals(List.of(), brokenLinks(home.resolve(file)), file::toString);
             }
         }
-        assertEquals(files, Documentation.files(home));
+        assertEquals(files, Documentation.documentationFiles(home));
     }
 
     private static List<String> brokenLinks(Path page) {

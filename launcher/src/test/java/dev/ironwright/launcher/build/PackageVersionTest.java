@@ -16,7 +16,7 @@ class PackageVersionTest {
 
     @Test
     void packageVersionEqualsProgramVersion() throws IOException {
-        assertEquals(Version.NUMBER, Packages.version(Path.of("..")));
+        assertEquals(Version.NUMBER, Packages.readProjectVersion(Path.of("..")));
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.protocols.internal.ClosestName;
 
 import org.junit.jupiter.api.Test;
@@ -26,11 +26,11 @@ class CommandLineTextTest {
     void aCommandLineCanBeCopiedIntoAShell() {
         var command =
                 new CommandLineBuilder("check")
-                        .parameter("My Protocol.java")
-                        .settings(Map.of("ids", "3,1,2"))
-                        .all("--property", List.of("It's"))
-                        .option("--workers", Optional.of(2))
-                        .option("--trace", Optional.empty());
+                        .addArgument("My Protocol.java")
+                        .addBoundSettings(Map.of("ids", "3,1,2"))
+                        .addRepeatedOption("--property", List.of("It's"))
+                        .addOption("--workers", Optional.of(2))
+                        .addOption("--trace", Optional.empty());
         assertEquals(
                 "./ironwright check 'My Protocol.java' --set ids=3,1,2 --property 'It'\\''s'"
                         + " --workers 2",
@@ -47,26 +47,29 @@ class CommandLineTextTest {
     })
     void misspelledNameGetsTheClosestSuggestion(String misspelling, String expectedSuggestion) {
         assertEquals(
-                Optional.of(expectedSuggestion), ClosestName.to(misspelling, Commands.names()));
+                Optional.of(expectedSuggestion),
+                ClosestName.findClosest(misspelling, CommandDispatcher.commandNames()));
     }
 
     @Test
     void dissimilarNameGetsNoSuggestion() {
-        assertEquals(Optional.empty(), ClosestName.to("frobnicate", Commands.names()));
+        assertEquals(
+                Optional.empty(),
+                ClosestName.findClosest("frobnicate", CommandDispatcher.commandNames()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nonsense", "holds:Claim", "deadlock:x", "violated "})
     void unknownExpectedVerdictIsRejected(String text) {
-        assertThrows(OptionException.class, () -> Expectation.of(text));
+        assertThrows(OptionException.class, () -> ExpectedVerdict.of(text));
     }
 
     @Test
     void expectedVerdictMayNameAnUnreachedGoal() {
         var verdict = new Verdict.Unreached(List.of("A", "B"));
-        assertTrue(Expectation.of("unreached").isMetBy(verdict));
-        assertTrue(Expectation.of("unreached:B").isMetBy(verdict));
-        assertTrue(!Expectation.of("unreached:C").isMetBy(verdict));
-        assertEquals("unreached:A,B", Expectation.found(verdict));
+        assertTrue(ExpectedVerdict.of("unreached").isMetBy(verdict));
+        assertTrue(ExpectedVerdict.of("unreached:B").isMetBy(verdict));
+        assertTrue(!ExpectedVerdict.of("unreached:C").isMetBy(verdict));
+        assertEquals("unreached:A,B", ExpectedVerdict.formatVerdict(verdict));
     }
 }

@@ -26,18 +26,21 @@ class WindowCommandTest {
                 new ProcessEnvironment(
                         Map.of("WAYLAND_DISPLAY", "wayland-0"),
                         Set.of(),
-                        ProcessEnvironment.Display.MISSING);
-        assertEquals(153, new Commands(new Console(stream, stream, environment)).run(List.of()));
+                        ProcessEnvironment.DisplayAvailability.MISSING);
+        assertEquals(
+                153,
+                new CommandDispatcher(new Console(stream, stream, environment)).run(List.of()));
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("install Xwayland"));
     }
 
     @Test
     void missingLibraryOrDisplayIsReportedWithARemedy() {
         assertTrue(
-                WindowCommand.withoutToolkit("Unable to load glass GTK library.")
+                WindowCommand.toolkitFailureMessage("Unable to load glass GTK library.")
                         .contains("install libgtk-3-0"));
         assertTrue(
-                WindowCommand.withoutToolkit("Unable to open DISPLAY").contains("Set DISPLAY to"));
+                WindowCommand.toolkitFailureMessage("Unable to open DISPLAY")
+                        .contains("Set DISPLAY to"));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.console;
 
-import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.ERR;
-import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.OUT;
+import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.ERR;
+import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.OUT;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,7 +19,8 @@ class ProcessEnvironmentTest {
     @Test
     void onlyTerminalStreamsUseColours() {
         var environment =
-                new ProcessEnvironment(Map.of(), Set.of(ERR), ProcessEnvironment.Display.THERE);
+                new ProcessEnvironment(
+                        Map.of(), Set.of(ERR), ProcessEnvironment.DisplayAvailability.THERE);
         assertEquals(AnsiStyle.ANSI, environment.style(ERR));
         assertEquals(AnsiStyle.NONE, environment.style(OUT));
     }
@@ -29,7 +30,9 @@ class ProcessEnvironmentTest {
     void noColorVariableDisablesColours(String name, String value) {
         var environment =
                 new ProcessEnvironment(
-                        Map.of(name, value), Set.of(OUT), ProcessEnvironment.Display.THERE);
+                        Map.of(name, value),
+                        Set.of(OUT),
+                        ProcessEnvironment.DisplayAvailability.THERE);
         assertEquals(AnsiStyle.NONE, environment.style(OUT));
     }
 
@@ -37,7 +40,9 @@ class ProcessEnvironmentTest {
     void emptyNoColorVariableKeepsColours() {
         var environment =
                 new ProcessEnvironment(
-                        Map.of("NO_COLOR", ""), Set.of(OUT), ProcessEnvironment.Display.THERE);
+                        Map.of("NO_COLOR", ""),
+                        Set.of(OUT),
+                        ProcessEnvironment.DisplayAvailability.THERE);
         assertEquals(AnsiStyle.ANSI, environment.style(OUT));
     }
 
@@ -53,8 +58,13 @@ class ProcessEnvironmentTest {
                     OTHER,           Mac OS X, '',        THERE
                     """)
     void detectsWhetherADisplayIsAvailable(
-            String variable, String system, String platform, ProcessEnvironment.Display display) {
+            String variable,
+            String system,
+            String platform,
+            ProcessEnvironment.DisplayAvailability display) {
         assertEquals(
-                display, ProcessEnvironment.Display.of(Map.of(variable, ":0"), system, platform));
+                display,
+                ProcessEnvironment.DisplayAvailability.of(
+                        Map.of(variable, ":0"), system, platform));
     }
 }

@@ -41,11 +41,11 @@ class ProcessOutputTest {
     void outputReservedByOneThreadDiscardsWritesOfOtherThreads() throws Exception {
         var bytes = new ByteArrayOutputStream();
         var out = new ProcessOutput(bytes);
-        assertTrue(out.claim());
+        assertTrue(out.reserveIfUnwritten());
         var otherThread = Thread.ofPlatform().start(() -> new PrintStream(out, true).print("late"));
         otherThread.join();
         out.write("{}".getBytes(StandardCharsets.UTF_8));
         assertEquals("{}", bytes.toString(StandardCharsets.UTF_8));
-        assertFalse(out.claim());
+        assertFalse(out.reserveIfUnwritten());
     }
 }

@@ -26,28 +26,30 @@ class ProgressLineTest {
             clock.set(Duration.ofSeconds(second).toNanos());
             line.print(() -> "second " + now);
         }
-        line.done();
+        line.erase();
         assertEquals("second 5%nsecond 10%n".formatted(), output());
     }
 
     @Test
     void progressLineOnATerminalIsUpdatedInPlaceAndFinallyErased() {
-        var line = new ProgressLine(console(Set.of(ProcessEnvironment.Stream.ERR)), clock::get);
+        var line =
+                new ProgressLine(
+                        console(Set.of(ProcessEnvironment.StandardStream.ERR)), clock::get);
         clock.set(Duration.ofMillis(50).toNanos());
         line.print(() -> "too soon");
         clock.set(Duration.ofMillis(100).toNanos());
         line.print(() -> "one");
         clock.set(Duration.ofMillis(200).toNanos());
         line.print(() -> "two");
-        line.done();
-        line.done();
+        line.erase();
+        line.erase();
         assertEquals("\r\033[K\033[?7lone\033[?7h\r\033[K\033[?7ltwo\033[?7h\r\033[K", output());
     }
 
-    private Console console(Set<ProcessEnvironment.Stream> terminalStreams) {
+    private Console console(Set<ProcessEnvironment.StandardStream> terminalStreams) {
         var environment =
                 new ProcessEnvironment(
-                        Map.of(), terminalStreams, ProcessEnvironment.Display.MISSING);
+                        Map.of(), terminalStreams, ProcessEnvironment.DisplayAvailability.MISSING);
         return new Console(stream, stream, environment);
     }
 

@@ -37,7 +37,7 @@ class BrokenPaxosLabTest {
                 lines.stream().filter(it -> it.matches("[a-z]+\\d: .*")).limit(steps).toList();
         var outcome = grade(folder, "forgets-vote", String.join("\n", stepLines));
         assertEquals(message, outcome.message());
-        assertEquals(points, outcome.of(100));
+        assertEquals(points, outcome.earnedPoints(100));
     }
 
     @ParameterizedTest
@@ -60,7 +60,7 @@ class BrokenPaxosLabTest {
                 acceptor2: CastVote <- proposer1 Accept
                 """;
         var outcome = grade(folder, bug, steps);
-        assertEquals(points, outcome.of(100), outcome::toString);
+        assertEquals(points, outcome.earnedPoints(100), outcome::toString);
         assertEquals(
                 points == 0, outcome.message().equals("The model does not allow this execution."));
     }
@@ -73,17 +73,20 @@ class BrokenPaxosLabTest {
                         .toList();
         var outcome = grade(folder, "forgets-vote", "lift bounds\n" + String.join("\n", steps));
         assertEquals("The scenario leaves the bounds of the model.", outcome.message());
-        assertEquals(0, outcome.of(100));
+        assertEquals(0, outcome.earnedPoints(100));
     }
 
-    private static Outcome grade(Path folder, String bug, String steps) throws IOException {
+    private static LevelOutcome grade(Path folder, String bug, String steps) throws IOException {
         var json =
                 Files.readString(LAB.resolve("lab.json")).replace("broken/*.jar", "paxos:" + bug);
         Files.writeString(folder.resolve("lab.json"), json);
         var files = Map.of("found.scenario", "Found\n\nmodel: paxos\n\n" + steps + "\n");
-        var outcomes = new ArrayList<Outcome>();
-        new SubmissionCheck(Lab.read(folder), new Submission("anna", files, Map.of()), Plan.DEFAULT)
-                .run(outcomes::add);
+        var outcomes = new ArrayList<LevelOutcome>();
+        new SubmissionGrader(
+                        CourseLab.read(folder),
+                        new Submission("anna", files, Map.of()),
+                        Plan.DEFAULT)
+                .gradeAllLevels(outcomes::add);
         return outcomes.getFirst();
     }
 }

@@ -14,35 +14,35 @@ import java.util.Map;
 /// Tests levels whose `bounds` list several configurations.
 class ConfigurationsTest {
 
-    private static Level level(String keys) {
+    private static LabLevel level(String keys) {
         var json =
                 """
                 {"title": "T", "files": ["a.scenario"], "levels": [{"name": "L", "points": 1, %s}]}
                 """
                         .formatted(keys);
-        return new LabJson("lab.json", json).levels().getFirst();
+        return new LabJsonParser("lab.json", json).levels().getFirst();
     }
 
     /// Grades a buggy lock that accepts duplicate grants, with the given bounds. The bug shows
     /// only if the bounds allow more than one transfer.
-    private static Outcome check(String bounds) throws IOException {
+    private static LevelOutcome check(String bounds) throws IOException {
         var lab = Answers.to("lock", 20_000);
         var buggySource = lab.with("turn <= self.turn()", "turn < self.turn()");
-        var model = GradedModel.of(lab.lab(), Map.of(lab.file(), buggySource));
-        return model.check(level("\"bounds\": " + bounds), lab.plan()).outcome();
+        var model = GradedModel.compile(lab.lab(), Map.of(lab.file(), buggySource));
+        return model.checkLevel(level("\"bounds\": " + bounds), lab.plan()).outcome();
     }
 
     @Test
     void labLevelPassesIfAllItsConfigurationsPass() throws IOException {
         var outcome = check("[{hosts: 2, lastTurn: 2}, {hosts: 3, lastTurn: 2}]");
-        assertTrue(outcome.passed());
+        assertTrue(outcome.hasPassed());
         assertEquals("Holds in all 2 configurations.", outcome.message());
     }
 
     @Test
     void theFeedbackNamesTheFirstFailingConfiguration() throws IOException {
         var outcome = check("[{hosts: 2, lastTurn: 2}, {hosts: 3, lastTurn: 5}, {hosts: 4}]");
-        assertEquals(0, outcome.of(10));
+        assertEquals(0, outcome.earnedPoints(10));
         var start = "With hosts=3, lastTurn=5: Violated: OneHolder";
         assertTrue(outcome.message().startsWith(start), outcome.message());
     }

@@ -32,8 +32,9 @@ class LabMutantsTest {
     @FieldSource("dev.ironwright.launcher.grading.LabsTest#LABS")
     void everyMutantOfALabSolutionLosesPointsUnlessListedAsCorrect(String name) throws IOException {
         var lab = Answers.to(name, LabsTest.MAX_STATES);
-        boolean claims = lab.lab().levels().getFirst().task() instanceof Task.Claims;
-        var reference = GradedModel.of(lab.lab(), Map.of(lab.file(), lab.solution())).submitted();
+        boolean claims = lab.lab().levels().getFirst().task() instanceof StudentTask.ClaimsTask;
+        var reference =
+                GradedModel.compile(lab.lab(), Map.of(lab.file(), lab.solution())).submittedModel();
         var mutants =
                 Mutator.mutants(reference).stream()
                         .filter(mutant -> claims || mutant.place().file().equals(lab.file()))
@@ -54,14 +55,14 @@ class LabMutantsTest {
     private static boolean getsFullMarks(Answers lab, Mutant mutant) {
         var source =
                 mutant.sources().stream().filter(it -> it.name().equals(lab.file())).findFirst();
-        var model = GradedModel.of(lab.lab(), Map.of(lab.file(), source.orElseThrow().text()));
+        var model = GradedModel.compile(lab.lab(), Map.of(lab.file(), source.orElseThrow().text()));
         var failure =
                 lab.lab().levels().stream()
-                        .filter(level -> level.task() instanceof Task.Model)
-                        .map(level -> model.check(level, lab.plan()).outcome())
-                        .filter(outcome -> !outcome.passed())
+                        .filter(level -> level.task() instanceof StudentTask.ModelTask)
+                        .map(level -> model.checkLevel(level, lab.plan()).outcome())
+                        .filter(outcome -> !outcome.hasPassed())
                         .findFirst();
-        var feedback = failure.map(Outcome::message).orElse("full marks");
+        var feedback = failure.map(LevelOutcome::message).orElse("full marks");
         System.out.printf("  %s, %s: %s%n", mutant.place(), mutant.what(), feedback);
         // The depth limit detects endless executions, but any other limit could hide a correct
         // mutant.

@@ -106,9 +106,10 @@ class LabsTest {
         var outcomes = lab.outcomes(starter);
         for (int i = 0; i < outcomes.size(); i++) {
             var outcome = outcomes.get(i);
-            assertFalse(outcome.isRefused(), outcome::toString);
-            boolean questions = lab.lab().levels().get(i).task() instanceof Task.Questions;
-            assertEquals(questions, outcome.passed(), outcome::toString);
+            assertFalse(outcome.isRejected(), outcome::toString);
+            boolean questions =
+                    lab.lab().levels().get(i).task() instanceof StudentTask.QuestionsTask;
+            assertEquals(questions, outcome.hasPassed(), outcome::toString);
         }
     }
 
@@ -118,9 +119,9 @@ class LabsTest {
     void buggySolutionFailsExactlyTheExpectedLevels(Mistake mistake) throws IOException {
         var lab = Answers.to(mistake.lab(), MAX_STATES);
         var outcomes = lab.outcomes(mistake.applyTo(lab.solution()));
-        var first = outcomes.stream().filter(it -> !it.passed()).findFirst();
-        var feedback = first.map(Outcome::message).orElse("full marks");
-        var verdicts = String.join(" ", outcomes.stream().map(Outcome::verdict).toList());
+        var first = outcomes.stream().filter(it -> !it.hasPassed()).findFirst();
+        var feedback = first.map(LevelOutcome::message).orElse("full marks");
+        var verdicts = String.join(" ", outcomes.stream().map(LevelOutcome::verdict).toList());
         assertEquals(mistake.marked("=").getFirst(), verdicts, mistake + ": " + feedback);
         for (var expected : mistake.marked("?")) {
             assertTrue(feedback.contains(expected), mistake + ": " + feedback);
@@ -137,7 +138,7 @@ class LabsTest {
         assertTrue(listed > 0 && tested >= listed, tested + " tests for " + listed + " mistakes");
     }
 
-    private static void assertAllPassed(List<Outcome> outcomes) {
-        assertTrue(outcomes.stream().allMatch(Outcome::passed), outcomes::toString);
+    private static void assertAllPassed(List<LevelOutcome> outcomes) {
+        assertTrue(outcomes.stream().allMatch(LevelOutcome::hasPassed), outcomes::toString);
     }
 }

@@ -18,10 +18,10 @@ class LockLabTest {
     @Test
     void uneditedHandoutGetsNoPointsAndOneHint() throws IOException {
         var lab = Answers.to("lock", 20_000);
-        var handout = lab.lab().sources(Map.of()).stream();
+        var handout = lab.lab().sourcesWithSubmission(Map.of()).stream();
         var gaps = handout.filter(file -> file.name().equals(lab.file())).findFirst().orElseThrow();
         var outcomes = lab.outcomes(gaps.text());
-        assertTrue(outcomes.stream().noneMatch(Outcome::passed));
+        assertTrue(outcomes.stream().noneMatch(LevelOutcome::hasPassed));
         assertEquals(1, outcomes.stream().filter(each -> !each.hint().isEmpty()).count());
     }
 

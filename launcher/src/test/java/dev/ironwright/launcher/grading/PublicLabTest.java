@@ -32,12 +32,14 @@ class PublicLabTest {
 
     static List<Path> labs() throws IOException {
         try (var folders = Files.list(Path.of("../course"))) {
-            return folders.filter(each -> Files.exists(each.resolve(Lab.FILE))).sorted().toList();
+            return folders.filter(each -> Files.exists(each.resolve(CourseLab.DEFINITION_FILE)))
+                    .sorted()
+                    .toList();
         }
     }
 
     private static String contents(Handout handout) {
-        return handout.files().entrySet().stream()
+        return handout.contentsByPath().entrySet().stream()
                 .map(file -> file.getKey() + "\n" + new String(file.getValue(), UTF_8))
                 .collect(joining("\n"));
     }
@@ -46,22 +48,22 @@ class PublicLabTest {
         var definition =
                 "{\"title\": \"Lab\", \"files\": [\"a.scenario\"], \"levels\": [" + levels + "]}";
         var lab = Zips.write(folder.resolve("lab"), files);
-        Zips.write(lab, Map.of("lab.md", "Task", Lab.FILE, definition));
-        return Handout.of(Lab.read(lab));
+        Zips.write(lab, Map.of("lab.md", "Task", CourseLab.DEFINITION_FILE, definition));
+        return Handout.of(CourseLab.read(lab));
     }
 
-    private Lab unpack(Handout handout) throws IOException {
-        return Lab.read(Zips.write(folder.resolve("student"), handout.files()));
+    private CourseLab unpack(Handout handout) throws IOException {
+        return CourseLab.read(Zips.write(folder.resolve("student"), handout.contentsByPath()));
     }
 
     @ParameterizedTest
     @MethodSource("labs")
     void studentCopyOfALabKeepsPublicLevelsAndOmitsHiddenContent(Path path) throws IOException {
-        var lab = Lab.read(path);
+        var lab = CourseLab.read(path);
         var handout = Handout.of(lab);
         var contents = contents(handout);
-        var publicSources = lab.handout().toString();
-        for (var file : lab.hidden()) {
+        var publicSources = lab.handoutSources().toString();
+        for (var file : lab.hiddenSources()) {
             RECORD.matcher(file.text())
                     .results()
                     .map(match -> match.group(1))
@@ -70,7 +72,7 @@ class PublicLabTest {
         }
         if (Files.isDirectory(path.resolve("hidden"))) {
             try (var files = Files.list(path.resolve("hidden"))) {
-                files.map(Lab::nameOf)
+                files.map(CourseLab::fileNameOf)
                         .filter(name -> name.endsWith(".variant"))
                         .map(name -> name.replaceAll("^\\w+\\.|\\.variant$", ""))
                         .forEach(name -> assertFalse(contents.contains(name), name));
@@ -78,13 +80,15 @@ class PublicLabTest {
         }
         var expected =
                 lab.levels().stream()
-                        .filter(level -> !level.hidden() && level.task() instanceof Task.Model)
+                        .filter(level ->
+                                !level.usesHiddenClaims()
+                                        && level.task() instanceof StudentTask.ModelTask)
                         .toList();
         if (!expected.isEmpty()) {
             var student = unpack(handout);
-            assertEquals(List.of(), student.hidden());
+            assertEquals(List.of(), student.hiddenSources());
             assertTrue(student.levels().containsAll(expected), student.levels()::toString);
-            assertTrue(student.levels().stream().noneMatch(Level::hidden));
+            assertTrue(student.levels().stream().noneMatch(LabLevel::usesHiddenClaims));
         }
     }
 
@@ -107,8 +111,8 @@ class PublicLabTest {
         var lab = unpack(handout);
         assertEquals("Lab (public levels, worth 10 of the lab's 100)", lab.title());
         var level = lab.levels().getFirst();
-        assertEquals(new Task.Claims(List.of("open"), List.of("fine")), level.task());
-        assertEquals(Map.of("open", "Look"), level.hints());
+        assertEquals(new StudentTask.ClaimsTask(List.of("open"), List.of("fine")), level.task());
+        assertEquals(Map.of("open", "Look"), level.hintsByClaimOrVerdict());
     }
 
     @Test
@@ -123,15 +127,18 @@ class PublicLabTest {
                         Map.of("handout/notes.txt", ""));
         assertEquals(
                 List.of(
-                        new Task.Execution("a.scenario", "lock:keeps-the-lock", Optional.empty()),
-                        new Task.Execution("a.scenario", "../own-model.jar", Optional.empty())),
-                unpack(handout).levels().stream().map(Level::task).toList());
+                        new StudentTask.ExecutionTask(
+                                "a.scenario", "lock:keeps-the-lock", Optional.empty()),
+                        new StudentTask.ExecutionTask(
+                                "a.scenario", "../own-model.jar", Optional.empty())),
+                unpack(handout).levels().stream().map(LabLevel::task).toList());
     }
 
     @Test
     void studentCopyExplainsWhenALabHasNoPublicLevels() throws IOException {
         var handout = pack("{\"name\": \"L\", \"points\": 1, \"hidden\": true}", Map.of());
-        assertTrue(handout.notes().getLast().startsWith("Students cannot grade this lab"));
+        assertTrue(
+                handout.instructorNotes().getLast().startsWith("Students cannot grade this lab"));
         var error = assertThrows(LabException.class, () -> unpack(handout));
         assertEquals(
                 "this lab has no public levels; only the instructor can grade it",

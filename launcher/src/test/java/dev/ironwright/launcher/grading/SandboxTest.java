@@ -19,9 +19,9 @@ class SandboxTest {
 
     @Test
     void missingSandboxProgramLeavesTheCommandUnchanged() {
-        var sandbox = Sandbox.of("no-such-program");
+        var sandbox = Sandbox.probe("no-such-program");
         assertFalse(sandbox.isAvailable());
-        assertEquals(List.of("java"), sandbox.wrap(folder, List.of("java")));
+        assertEquals(List.of("java"), sandbox.wrapCommand(folder, List.of("java")));
     }
 
     @Test
@@ -31,7 +31,7 @@ class SandboxTest {
         var writableFolder = Files.createDirectory(folder.resolve("own"));
         var process =
                 new ProcessBuilder(
-                                sandbox.wrap(
+                                sandbox.wrapCommand(
                                         writableFolder,
                                         List.of("sh", "-c", "echo 1 > in; echo 1 > ../out")))
                         .redirectErrorStream(true)

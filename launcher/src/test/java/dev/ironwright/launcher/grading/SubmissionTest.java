@@ -35,15 +35,15 @@ class SubmissionTest {
     @TempDir private Path folder;
 
     private Submission read(Map<String, ?> files) throws IOException {
-        return Submission.read(Zips.write(folder.resolve("anna"), files), Lab.read(LAB));
+        return Submission.read(Zips.write(folder.resolve("anna"), files), CourseLab.read(LAB));
     }
 
     private static String notes(Submission submission) {
-        return String.join("\n", FileReport.lines(submission.reports()));
+        return String.join("\n", UploadReport.summaryLines(submission.uploadReports()));
     }
 
     private static void assertRejected(Submission submission, String reason) {
-        assertEquals(Map.of(), submission.files());
+        assertEquals(Map.of(), submission.textsByFileName());
         assertTrue(notes(submission).contains(reason), notes(submission));
     }
 
@@ -68,7 +68,7 @@ class SubmissionTest {
             })
     void acceptsARenamedFileAndReportsIt(String name) throws IOException {
         var submission = read(Map.of(name, CODE, "RulesTest.java", "class RulesTest {}"));
-        assertEquals(Map.of(FILE, CODE), submission.files());
+        assertEquals(Map.of(FILE, CODE), submission.textsByFileName());
         assertEquals(
                 "Graded: anna/%s (read as Rules.java)\nIgnored: anna/RulesTest.java"
                         .formatted(name),
@@ -78,7 +78,7 @@ class SubmissionTest {
     @Test
     void doesNotMistakeALabFileForTheSolution() throws IOException {
         var submission = read(Map.of("PaxosLab.java", "class PaxosLab {}"));
-        assertEquals(Map.of(FILE, "Rules.java is missing"), submission.problems());
+        assertEquals(Map.of(FILE, "Rules.java is missing"), submission.problemsByFileName());
         assertEquals("Ignored: anna/PaxosLab.java", notes(submission));
     }
 
@@ -87,7 +87,7 @@ class SubmissionTest {
     void decodesSourceFilesInCommonEncodings(String charset) throws IOException {
         var text = "// Jürgen’s solution\r\n" + CODE;
         var submission = read(Map.of(FILE, text.getBytes(Charset.forName(charset))));
-        assertEquals(Map.of(FILE, text), submission.files());
+        assertEquals(Map.of(FILE, text), submission.textsByFileName());
     }
 
     @Test
@@ -99,7 +99,7 @@ class SubmissionTest {
     void removesThePackageDeclarationAndKeepsLineNumbers() throws IOException {
         var comments = "/* package a; */\n// package b;\n";
         var submission = read(Map.of(FILE, comments + "package edu.\n  week5;\n" + CODE));
-        assertEquals(Map.of(FILE, comments + "\n\n" + CODE), submission.files());
+        assertEquals(Map.of(FILE, comments + "\n\n" + CODE), submission.textsByFileName());
         assertEquals("Graded: anna/Rules.java (package declaration ignored)", notes(submission));
     }
 
@@ -115,7 +115,7 @@ class SubmissionTest {
     @Test
     void fileWithTheExactNameIsPreferredAndOtherVersionsAreReported() throws IOException {
         var submission = read(Map.of(FILE, CODE, "Rules (1).java", OTHER, "old/Rules.java", CODE));
-        assertEquals(Map.of(FILE, CODE), submission.files());
+        assertEquals(Map.of(FILE, CODE), submission.textsByFileName());
         assertEquals(
                 """
                 Not graded: anna/Rules (1).java (differs from anna/Rules.java, which was graded)
@@ -127,7 +127,9 @@ class SubmissionTest {
     @Test
     void skipsAnUnchangedStarterFile() throws IOException {
         var starter = Files.readString(LAB.resolve("handout").resolve(FILE)).replace("\n", "\r\n");
-        assertEquals(Map.of(FILE, CODE), read(Map.of(FILE, starter, "Rules-1.java", CODE)).files());
+        assertEquals(
+                Map.of(FILE, CODE),
+                read(Map.of(FILE, starter, "Rules-1.java", CODE)).textsByFileName());
     }
 
     @Test
@@ -138,7 +140,7 @@ class SubmissionTest {
                         FILE,
                         "Rules.java was found 2 times; submit only one copy: anna/a/Rules.java,"
                                 + " anna/b/Rules.java"),
-                submission.problems());
+                submission.problemsByFileName());
     }
 
     @Test
@@ -153,7 +155,8 @@ class SubmissionTest {
                                 ".history/Rules.java",
                                 OTHER));
         var outer = Files.write(folder.resolve("anna.zip"), zip(Map.of("inner.zip", inner)));
-        assertEquals(Map.of(FILE, CODE), Submission.read(outer, Lab.read(LAB)).files());
+        assertEquals(
+                Map.of(FILE, CODE), Submission.read(outer, CourseLab.read(LAB)).textsByFileName());
     }
 
     @ParameterizedTest
@@ -177,7 +180,8 @@ class SubmissionTest {
     void limitsTheSizeOfAFile() throws IOException {
         var submission = read(Map.of("a.zip", zip(Map.of(FILE, CODE + " ".repeat(1 << 20)))));
         assertEquals(
-                Map.of(FILE, "Rules.java exceeds the size limit of 1 MiB"), submission.problems());
+                Map.of(FILE, "Rules.java exceeds the size limit of 1 MiB"),
+                submission.problemsByFileName());
     }
 
     @Test

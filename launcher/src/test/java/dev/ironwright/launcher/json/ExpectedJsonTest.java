@@ -141,9 +141,10 @@ class ExpectedJsonTest {
         var elapsed = Duration.ofSeconds(1);
         assertMatchesFile(
                 "induct-timeout",
-                Json.write(InductionJson.undecided("lock", "timed out", elapsed)));
+                Json.serialize(InductionJson.ofUndecided("lock", "timed out", elapsed)));
         assertMatchesFile(
-                "infer-timeout", Json.write(InferenceJson.undecided("lock", "timed out", elapsed)));
+                "infer-timeout",
+                Json.serialize(InferenceJson.ofUndecided("lock", "timed out", elapsed)));
     }
 
     /// Runs a command, and returns its standard output.

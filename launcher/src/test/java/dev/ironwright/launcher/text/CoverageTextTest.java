@@ -93,7 +93,7 @@ class CoverageTextTest {
     private static List<String> warnings(Report report) {
         var result = new LivenessReport(report, List.of(), List.of());
         return new CheckDocument(result, Loader.load("lock").sources(), false)
-                .summary().warnings().stream().map(Sentence::toString).toList();
+                .summaryReport().warnings().stream().map(Sentence::toString).toList();
     }
 
     private static CoverageText text(Verdict verdict) {

@@ -31,7 +31,8 @@ class ProgressTextTest {
     private List<String> progressLines(long... totals) {
         var stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var environment =
-                new ProcessEnvironment(Map.of(), Set.of(), ProcessEnvironment.Display.MISSING);
+                new ProcessEnvironment(
+                        Map.of(), Set.of(), ProcessEnvironment.DisplayAvailability.MISSING);
         var line = new ProgressLine(new Console(stream, stream, environment), clock::get);
         var text = new ProgressText(line);
         for (int level = 1; level <= totals.length; level++) {

@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
@@ -42,8 +42,8 @@ final class Reports {
 
     /// Returns a trace with the given number of states.
     static Trace trace(int states) {
-        var stepper = new Stepper(LOCK);
-        var trace = new Trace(stepper.initial().getFirst(), List.of());
+        var stepper = new SuccessorGenerator(LOCK);
+        var trace = new Trace(stepper.initialStates().getFirst(), List.of());
         while (trace.length() < states) {
             trace = trace.then(stepper.successors(trace.last()).getFirst());
         }

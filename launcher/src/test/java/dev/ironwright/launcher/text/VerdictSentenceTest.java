@@ -95,7 +95,7 @@ class VerdictSentenceTest {
         assertEquals(
                 "Holds: all 288 states within the bounds were explored without a deadlock; the"
                         + " model has no claims to check.",
-                new VerdictSentence(report).all().toString());
+                new VerdictSentence(report).fullSentence().toString());
     }
 
     private static String start(Verdict verdict) {
@@ -103,6 +103,6 @@ class VerdictSentenceTest {
     }
 
     private static String sentence(Verdict verdict, AnsiStyle style) {
-        return style.sentence(new VerdictSentence(Reports.of(verdict)).all());
+        return style.styleSentence(new VerdictSentence(Reports.of(verdict)).fullSentence());
     }
 }

@@ -16,10 +16,10 @@ final class AdminClient implements AutoCloseable {
     private final Map<HostName, AdminConnection> connections = new LinkedHashMap<>();
 
     /// The status of each reachable server when it was connected.
-    final Map<HostName, JsonObject> statuses = new LinkedHashMap<>();
+    final Map<HostName, JsonObject> statusByServer = new LinkedHashMap<>();
 
     /// The error for each other server.
-    final Map<HostName, String> unreachable = new LinkedHashMap<>();
+    final Map<HostName, String> errorsByUnreachableServer = new LinkedHashMap<>();
 
     private AdminClient() {}
 
@@ -30,7 +30,7 @@ final class AdminClient implements AutoCloseable {
             for (var server : configuration.servers()) {
                 var connection = new AdminConnection(configuration, server, timeout);
                 client.connections.put(server, connection);
-                connection.send(AdminConnection.request(AdminService.STATUS).finish());
+                connection.send(AdminConnection.newRequest(AdminService.OP_STATUS).finish());
             }
             client.receiveStatuses();
             return client;
@@ -41,38 +41,41 @@ final class AdminClient implements AutoCloseable {
     }
 
     private void receiveStatuses() throws InterruptedException {
-        for (var entry : connections.entrySet()) {
+        for (var connectionEntry : connections.entrySet()) {
             try {
-                statuses.put(
-                        entry.getKey(),
-                        JsonParser.parseString(new String(entry.getValue().receive(), UTF_8))
+                statusByServer.put(
+                        connectionEntry.getKey(),
+                        JsonParser.parseString(
+                                        new String(connectionEntry.getValue().receive(), UTF_8))
                                 .getAsJsonObject());
             } catch (IOException e) {
-                unreachable.put(entry.getKey(), String.valueOf(e.getMessage()));
-                entry.getValue().close();
+                errorsByUnreachableServer.put(
+                        connectionEntry.getKey(), String.valueOf(e.getMessage()));
+                connectionEntry.getValue().close();
             }
         }
-        connections.keySet().removeAll(unreachable.keySet());
+        connections.keySet().removeAll(errorsByUnreachableServer.keySet());
     }
 
     /// Returns the states that the reachable servers had at one moment: all of them pause before
     /// the first one resumes.
     ///
     /// @param newIncarnations servers whose incarnation is replaced at that moment
-    Map<HostName, ServerImage> capture(Map<HostName, Long> newIncarnations)
+    Map<HostName, ServerImage> captureServerImages(Map<HostName, Long> newIncarnations)
             throws IOException, InterruptedException {
-        var pauseRequest = AdminConnection.request(AdminService.PAUSE);
-        unreachable.keySet().forEach(pauseRequest::putName);
-        var captureRequest = AdminConnection.request(AdminService.CAPTURE);
+        var pauseRequest = AdminConnection.newRequest(AdminService.OP_PAUSE);
+        errorsByUnreachableServer.keySet().forEach(pauseRequest::putHostName);
+        var captureRequest = AdminConnection.newRequest(AdminService.OP_CAPTURE);
         newIncarnations.forEach(
-                (server, incarnation) -> captureRequest.putName(server).putLong(incarnation));
+                (server, incarnation) -> captureRequest.putHostName(server).putLong(incarnation));
         broadcast(pauseRequest.finish());
         broadcast(captureRequest.finish());
-        var images = new LinkedHashMap<HostName, ServerImage>();
-        for (var entry : connections.entrySet()) {
-            images.put(entry.getKey(), entry.getValue().download());
+        var imagesByServer = new LinkedHashMap<HostName, ServerImage>();
+        for (var connectionEntry : connections.entrySet()) {
+            imagesByServer.put(
+                    connectionEntry.getKey(), connectionEntry.getValue().downloadImage());
         }
-        return images;
+        return imagesByServer;
     }
 
     private void broadcast(byte[] request) throws IOException, InterruptedException {

@@ -10,7 +10,7 @@ import dev.ironwright.runtime.internal.net.ConnectionRegistry;
 import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
-import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.Tls;
 
 import java.io.ByteArrayOutputStream;
@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /// A connection to one server's [AdminService], with one request in flight. A failure is final.
-final class AdminConnection implements Connection.Owner, AutoCloseable {
+final class AdminConnection implements Connection.EventHandler, AutoCloseable {
 
     private final HostName server;
     private final Duration timeout;
@@ -41,30 +41,32 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
         var random = new SecureRandom();
         greeting =
                 new Greeting(
-                        Greeting.Cluster.of(configuration),
+                        Greeting.ClusterIdentity.of(configuration),
                         new HostName(
-                                ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - 1)),
+                                ConnectionRegistry.CLIENT_ROLE,
+                                random.nextInt(Integer.MAX_VALUE - 1)),
                         1,
                         random.nextLong());
         endpoint = new Endpoint("admin", Tls.of(configuration));
         new Dialer(
                         endpoint,
                         configuration.address(server),
-                        channel -> new Connection(channel, this, TcpTransport.CLIENT_FRAME),
+                        channel ->
+                                new Connection(channel, this, TcpTransport.MAX_CLIENT_FRAME_BYTES),
                         greeting,
                         this::fail)
                 .dial();
     }
 
-    static ByteWriter request(int operation) {
-        return new ByteWriter(64).put(operation);
+    static ByteWriter newRequest(int operationCode) {
+        return new ByteWriter(64).put(operationCode);
     }
 
     void send(byte[] request) {
         var _ =
                 connectionFuture.thenAcceptAsync(
                         connection -> {
-                            connection.send(AdminService.CHANNEL, request);
+                            connection.send(AdminService.ADMIN_CHANNEL_ID, request);
                             connection.flush();
                         },
                         endpoint.loop());
@@ -76,50 +78,51 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
             throw new IOException("%s: no response in %s ms".formatted(server, timeout.toMillis()));
         }
         var in = new ByteReader(ByteBuffer.wrap(response));
-        if (in.read() != AdminService.OK) {
+        if (in.readUnsignedByte() != AdminService.RESPONSE_OK) {
             throw new IOException(server + ": " + new String(in.readBytes(), UTF_8));
         }
         return in.readBytes();
     }
 
-    ServerImage download() throws IOException, InterruptedException {
-        var bytes = new ByteArrayOutputStream();
+    ServerImage downloadImage() throws IOException, InterruptedException {
+        var imageBytes = new ByteArrayOutputStream();
         byte[] chunk;
         do {
-            send(request(AdminService.READ).putNumber(bytes.size()).finish());
+            send(newRequest(AdminService.OP_READ_IMAGE).putVarLong(imageBytes.size()).finish());
             chunk = receive();
-            bytes.writeBytes(chunk);
+            imageBytes.writeBytes(chunk);
         } while (chunk.length > 0);
-        return ServerImage.read(bytes.toByteArray());
+        return ServerImage.decode(imageBytes.toByteArray());
     }
 
     private void fail(String reason) {
         connectionFuture.cancel(false);
         responses.add(
                 new ByteWriter(64)
-                        .put(AdminService.FAILED)
+                        .put(AdminService.RESPONSE_FAILED)
                         .putBytes(reason.getBytes(UTF_8))
                         .finish());
     }
 
     @Override
-    public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
+    public int onGreeting(Connection connection, Greeting peerGreeting)
+            throws PeerRejectedException {
         greeting.checkSameCluster(peerGreeting);
         peerGreeting.checkSender(server);
-        Tls.checkName(connection.channel(), server);
+        Tls.checkCertificateName(connection.channel(), server);
         connectionFuture.complete(connection);
-        return TcpTransport.CLIENT_FRAME;
+        return TcpTransport.MAX_CLIENT_FRAME_BYTES;
     }
 
     @Override
-    public void received(Connection connection, int client, byte[] frame) {
-        if (client == AdminService.CHANNEL) {
+    public void onFrame(Connection connection, int clientNumber, byte[] frame) {
+        if (clientNumber == AdminService.ADMIN_CHANNEL_ID) {
             responses.add(frame);
         }
     }
 
     @Override
-    public void closed(Connection connection, CloseReason reason, String detail) {
+    public void onClosed(Connection connection, CloseReason reason, String detail) {
         fail(detail);
     }
 

@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.Gson;
 
 import dev.ironwright.runtime.internal.host.Snapshots;
-import dev.ironwright.runtime.internal.host.Upgrade;
+import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
-import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.Tls;
-import dev.ironwright.runtime.internal.status.ServerEvents;
+import dev.ironwright.runtime.internal.status.ServerEventLogger;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import org.jspecify.annotations.Nullable;
@@ -30,104 +30,104 @@ import java.util.function.Consumer;
 /// Serves the requests of an [AdminConnection], and runs the host's turns unless it is paused.
 /// Used on the host's thread only.
 ///
-/// A request is an operation code and its arguments. A response is [#OK] and the result, or
-/// [#FAILED] and a message.
+/// A request is an operation code and its arguments. A response is [#RESPONSE_OK] and the
+/// result, or [#RESPONSE_FAILED] and a message.
 final class AdminService {
 
     /// Takes the place of the client number in a frame.
-    static final int CHANNEL = -3;
+    static final int ADMIN_CHANNEL_ID = -3;
 
     /// Returns the status as JSON.
-    static final int STATUS = 1;
+    static final int OP_STATUS = 1;
 
     /// Stops the host's turns. Arguments: the absent servers.
-    static final int PAUSE = 2;
+    static final int OP_PAUSE = 2;
 
     /// Captures the state and resumes. Arguments: servers to fence, with their new incarnations.
-    static final int CAPTURE = 3;
+    static final int OP_CAPTURE = 3;
 
     /// Returns a chunk of the captured [ServerImage], empty at its end. Argument: the offset.
-    static final int READ = 4;
+    static final int OP_READ_IMAGE = 4;
 
-    static final int OK = 0;
-    static final int FAILED = 1;
+    static final int RESPONSE_OK = 0;
+    static final int RESPONSE_FAILED = 1;
 
     /// The longest pause, after which the host resumes even if the command hangs.
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int PAUSED_TICK_MILLIS = 10;
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final ClusterConfiguration configuration;
     private final TcpTransport transport;
-    private final HostLoop loop;
+    private final HostLoop hostLoop;
     private final ServerStatus status;
-    private final ServerEvents events;
+    private final ServerEventLogger events;
     private final Consumer<String> log;
-    private final Map<Connection, CompletableFuture<byte[]>> images = new HashMap<>();
-    private @Nullable Connection pausedBy;
-    private long pausedAt;
-    private long observedAt;
+    private final Map<Connection, CompletableFuture<byte[]>> imagesByConnection = new HashMap<>();
+    private @Nullable Connection pausingConnection;
+    private long pauseStartNanos;
+    private long lastObservedMillis;
 
     AdminService(
             ClusterConfiguration configuration,
             TcpTransport transport,
-            HostLoop loop,
+            HostLoop hostLoop,
             ServerStatus status,
             Counters counters,
             Consumer<String> log) {
         this.configuration = configuration;
         this.transport = transport;
-        this.loop = loop;
+        this.hostLoop = hostLoop;
         this.status = status;
         this.log = log;
-        events = new ServerEvents(log, counters);
+        events = new ServerEventLogger(log, counters);
     }
 
-    long turn(long now) {
-        if (pausedBy != null && System.nanoTime() - pausedAt < PAUSE_NANOS) {
+    long runHostUnlessPaused(long nowMillis) {
+        if (pausingConnection != null && System.nanoTime() - pauseStartNanos < MAX_PAUSE_NANOS) {
             return PAUSED_TICK_MILLIS;
         }
-        pausedBy = null;
-        long delay = loop.turn(now);
-        if (now != observedAt) {
-            observedAt = now;
-            loop.host().replicaView().ifPresent(events::observe);
+        pausingConnection = null;
+        long delayMillis = hostLoop.turn(nowMillis);
+        if (nowMillis != lastObservedMillis) {
+            lastObservedMillis = nowMillis;
+            hostLoop.host().replicaView().ifPresent(events::logReplicaChanges);
         }
-        return delay;
+        return delayMillis;
     }
 
-    void closed(Connection connection, CloseReason reason, String detail) {
-        images.keySet().remove(connection);
-        if (connection.equals(pausedBy)) {
-            pausedBy = null;
+    void onClosed(Connection connection, CloseReason reason, String detail) {
+        imagesByConnection.keySet().remove(connection);
+        if (connection.equals(pausingConnection)) {
+            pausingConnection = null;
         }
-        events.closed(connection, reason, detail);
+        events.onConnectionClosed(connection, reason, detail);
     }
 
-    void received(Connection connection, byte[] request) {
+    void onRequest(Connection connection, byte[] request) {
         CompletableFuture<byte[]> response;
         try {
-            response = execute(connection, new ByteReader(ByteBuffer.wrap(request)));
+            response = executeRequest(connection, new ByteReader(ByteBuffer.wrap(request)));
         } catch (IOException e) {
             response = CompletableFuture.failedFuture(e);
         }
         var _ =
-                response.handle(AdminService::encode)
+                response.handle(AdminService::encodeResponse)
                         .thenAccept(frame -> respond(connection, frame));
     }
 
     private void respond(Connection connection, byte[] frame) {
         var _ =
                 transport.submit(() -> {
-                    boolean wasSent = connection.send(CHANNEL, frame);
+                    boolean wasSent = connection.send(ADMIN_CHANNEL_ID, frame);
                     connection.flush();
                     return wasSent;
                 });
     }
 
-    private static byte[] encode(byte[] result, @Nullable Throwable failure) {
-        var out = new ByteWriter(64).put(failure == null ? OK : FAILED);
+    private static byte[] encodeResponse(byte[] result, @Nullable Throwable failure) {
+        var out = new ByteWriter(64).put(failure == null ? RESPONSE_OK : RESPONSE_FAILED);
         return out.putBytes(
                         failure == null
                                 ? result
@@ -135,18 +135,18 @@ final class AdminService {
                 .finish();
     }
 
-    private CompletableFuture<byte[]> execute(Connection connection, ByteReader in)
+    private CompletableFuture<byte[]> executeRequest(Connection connection, ByteReader in)
             throws IOException {
-        switch (in.read()) {
-            case STATUS -> {
+        switch (in.readUnsignedByte()) {
+            case OP_STATUS -> {
                 return CompletableFuture.completedFuture(
-                        new Gson().toJson(status.current()).getBytes(UTF_8));
+                        new Gson().toJson(status.currentStatus()).getBytes(UTF_8));
             }
-            case READ -> {
-                return read(connection, in.readInt());
+            case OP_READ_IMAGE -> {
+                return readImageChunk(connection, in.readVarInt());
             }
-            case PAUSE -> pause(connection, in);
-            case CAPTURE -> capture(connection, in);
+            case OP_PAUSE -> pauseHost(connection, in);
+            case OP_CAPTURE -> captureState(connection, in);
             default ->
                     throw new IOException(
                             "unknown operation. Use the servers' version of Ironwright.");
@@ -154,20 +154,21 @@ final class AdminService {
         return CompletableFuture.completedFuture(new byte[0]);
     }
 
-    private void pause(Connection connection, ByteReader in) throws IOException {
-        if (configuration.servers().stream().noneMatch(server -> isCertified(connection, server))) {
+    private void pauseHost(Connection connection, ByteReader in) throws IOException {
+        if (configuration.servers().stream()
+                .noneMatch(server -> hasServerCertificate(connection, server))) {
             throw new IOException(
                     "a client certificate does not permit this. Use a server's configuration"
                             + " file.");
         }
-        if (pausedBy != null) {
+        if (pausingConnection != null) {
             throw new IOException("another backup or replacement is in progress. Try again.");
         }
         var absentServers = new HashSet<HostName>();
         while (in.hasMore()) {
-            absentServers.add(in.readName());
+            absentServers.add(in.readHostName());
         }
-        for (var peer : status.peers().entrySet()) {
+        for (var peer : status.peerConnectivity().entrySet()) {
             if (peer.getValue() == absentServers.contains(peer.getKey())) {
                 throw new IOException(
                         peer.getKey()
@@ -177,64 +178,66 @@ final class AdminService {
                                                 + " try again."));
             }
         }
-        pausedBy = connection;
-        pausedAt = System.nanoTime();
+        pausingConnection = connection;
+        pauseStartNanos = System.nanoTime();
     }
 
-    private static boolean isCertified(Connection connection, HostName server) {
+    private static boolean hasServerCertificate(Connection connection, HostName server) {
         try {
-            Tls.checkName(connection.channel(), server);
+            Tls.checkCertificateName(connection.channel(), server);
             return true;
-        } catch (RefusedException _) {
+        } catch (PeerRejectedException _) {
             return false;
         }
     }
 
-    private void capture(Connection connection, ByteReader in) throws IOException {
-        if (!connection.equals(pausedBy)) {
+    private void captureState(Connection connection, ByteReader in) throws IOException {
+        if (!connection.equals(pausingConnection)) {
             throw new IOException("the pause has expired. Try again.");
         }
-        pausedBy = null;
-        var host = loop.durable();
+        pausingConnection = null;
+        var durableHost = hostLoop.durableHost();
         while (in.hasMore()) {
-            var lostServer = in.readName();
-            loop.fence(lostServer, in.readLong());
+            var lostServer = in.readHostName();
+            hostLoop.fencePeer(lostServer, in.readLong());
             log.accept(
                     "%s is being replaced; its previous data directory is rejected from now on"
                             .formatted(lostServer));
         }
-        var state = host.state();
-        var properties = host.setup().identity(configuration.name());
-        if (!host.baseline.isEmpty()) {
-            properties.put(Upgrade.BASELINE, host.baseline);
+        var hostState = durableHost.captureSnapshot();
+        var identityProperties = durableHost.setup().identityInCluster(configuration.name());
+        if (!durableHost.upgradeBaseline.isEmpty()) {
+            identityProperties.put(UpgradeCheck.BASELINE_DIGEST_KEY, durableHost.upgradeBaseline);
         }
-        long incarnation = loop.incarnation();
-        var image = new CompletableFuture<byte[]>();
-        images.put(connection, image);
+        long incarnation = hostLoop.incarnation();
+        var imageFuture = new CompletableFuture<byte[]>();
+        imagesByConnection.put(connection, imageFuture);
         Thread.ofPlatform()
                 .daemon()
                 .name("backup")
                 .start(() -> {
                     try {
-                        image.complete(
+                        imageFuture.complete(
                                 new ServerImage(
                                                 incarnation,
-                                                properties,
-                                                Snapshots.verified(state, host.setup()))
-                                        .write());
+                                                identityProperties,
+                                                Snapshots.encodeAndVerify(
+                                                        hostState, durableHost.setup()))
+                                        .encode());
                     } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                        image.completeExceptionally(e);
+                        imageFuture.completeExceptionally(e);
                     }
                 });
         ServerLog.info(log, "captured its state for a backup or replacement");
     }
 
-    private CompletableFuture<byte[]> read(Connection connection, int offset) throws IOException {
-        var image = images.get(connection);
-        if (image == null) {
+    private CompletableFuture<byte[]> readImageChunk(Connection connection, int offset)
+            throws IOException {
+        var imageFuture = imagesByConnection.get(connection);
+        if (imageFuture == null) {
             throw new IOException("no state has been captured");
         }
-        return image.thenApply(bytes ->
+        return imageFuture.thenApply(bytes ->
                 Arrays.copyOfRange(
                         bytes, offset, offset + Math.min(CHUNK_BYTES, bytes.length - offset)));
     }

@@ -33,10 +33,10 @@ final class BackupFile {
     static void write(Path file, List<ServerImage> images) throws IOException {
         var directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
         Files.createDirectories(directory);
-        var temporary = Files.createTempFile(directory, "backup", ".part");
+        var temporaryFile = Files.createTempFile(directory, "backup", ".part");
         try {
             var checksum = new CRC32C();
-            try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+            try (var channel = FileChannel.open(temporaryFile, StandardOpenOption.WRITE);
                     var out =
                             new DataOutputStream(
                                     new CheckedOutputStream(
@@ -44,17 +44,17 @@ final class BackupFile {
                 out.write(HEADER);
                 out.writeInt(images.size());
                 for (var image : images) {
-                    var bytes = image.write();
-                    out.writeInt(bytes.length);
-                    out.write(bytes);
+                    var imageBytes = image.encode();
+                    out.writeInt(imageBytes.length);
+                    out.write(imageBytes);
                 }
                 out.writeInt((int) checksum.getValue());
                 channel.force(true);
             }
-            Files.move(temporary, file);
+            Files.move(temporaryFile, file);
             FolderDisk.sync(directory);
         } finally {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporaryFile);
         }
     }
 
@@ -71,12 +71,14 @@ final class BackupFile {
                 throw new IllegalArgumentException(
                         file + " is not a backup. Name a file that the backup command wrote.");
             }
-            for (int remaining = in.readInt(); remaining > 0; remaining--) {
-                int length = in.readInt();
-                if (length <= 0) {
+            for (int remainingImageCount = in.readInt();
+                    remainingImageCount > 0;
+                    remainingImageCount--) {
+                int imageLength = in.readInt();
+                if (imageLength <= 0) {
                     throw damagedFileError(file);
                 }
-                serializedImages.add(in.readNBytes(length));
+                serializedImages.add(in.readNBytes(imageLength));
             }
             int expectedChecksum = (int) checksum.getValue();
             if (in.readInt() != expectedChecksum || in.read() >= 0 || serializedImages.isEmpty()) {
@@ -87,7 +89,7 @@ final class BackupFile {
         }
         var images = new ArrayList<ServerImage>();
         for (var serializedImage : serializedImages) {
-            images.add(ServerImage.read(serializedImage));
+            images.add(ServerImage.decode(serializedImage));
         }
         return images;
     }

@@ -31,9 +31,9 @@ public final class Benchmark {
     private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofMinutes(1);
 
     /// Warm-up ends when throughput has not grown by `FASTER` for this many seconds.
-    private static final int STEADY_SECONDS = 3;
+    private static final int REQUIRED_STEADY_SECONDS = 3;
 
-    private static final double MIN_GROWTH = 1.05;
+    private static final double MIN_THROUGHPUT_GROWTH = 1.05;
 
     private static final long MAX_LATENCY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -44,7 +44,7 @@ public final class Benchmark {
     private final Workload workload;
     private final SplittableRandom random = new SplittableRandom(1);
     private final Histogram latencies = new Histogram(MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
-    private final LongAdder responses = new LongAdder();
+    private final LongAdder responseCounter = new LongAdder();
     private volatile boolean isMeasuring;
     private volatile boolean isFinished;
 
@@ -89,16 +89,16 @@ public final class Benchmark {
         private Map<String, Object> measurements() {
             var measurements = new LinkedHashMap<String, Object>();
             measurements.put("requestsPerSecond", Math.round(requestsPerSecond));
-            measurements.put("p50Millis", rounded(p50Millis));
-            measurements.put("p99Millis", rounded(p99Millis));
-            serverMicrosPerRequest.ifPresent(
-                    micros -> measurements.put("serverMicrosPerRequest", rounded(micros)));
+            measurements.put("p50Millis", roundToThousandths(p50Millis));
+            measurements.put("p99Millis", roundToThousandths(p99Millis));
+            serverMicrosPerRequest.ifPresent(micros ->
+                    measurements.put("serverMicrosPerRequest", roundToThousandths(micros)));
             serverMegabytes.ifPresent(
                     megabytes -> measurements.put("serverMegabytes", Math.round(megabytes)));
             return measurements;
         }
 
-        private static Double rounded(double value) {
+        private static Double roundToThousandths(double value) {
             return Math.round(value * 1000) / 1000.0;
         }
     }
@@ -107,28 +107,28 @@ public final class Benchmark {
     ///
     /// @throws TimeoutException if the cluster does not respond to the first requests
     public static Result run(
-            HostCode code, ClusterConfiguration configuration, Workload workload, Load load)
+            HostCode hostCode, ClusterConfiguration configuration, Workload workload, Load load)
             throws IOException, InterruptedException, TimeoutException {
         int clientsPerConnection = Math.ceilDiv(load.clients, load.connections);
-        try (var firstClient = Client.connect(code, configuration, clientsPerConnection)) {
+        try (var firstClient = Client.connect(hostCode, configuration, clientsPerConnection)) {
             var clients = new ArrayList<>(List.of(firstClient));
             while (clients.size() < load.connections) {
-                clients.add(firstClient.newSibling());
+                clients.add(firstClient.newSiblingClient());
             }
             var benchmark = new Benchmark(clients, workload);
             var _ = firstClient.ask(workload.next(benchmark.random), FIRST_RESPONSE_TIMEOUT);
-            benchmark.connectAll();
+            benchmark.connectAllClients();
             return benchmark.measure(configuration, load);
         }
     }
 
     /// Waits for one response per client, so that connection setup is not measured.
-    private void connectAll() throws InterruptedException, TimeoutException {
-        var responses = new CompletableFuture<?>[clients.size()];
-        Arrays.setAll(responses, i -> clients.get(i).ask(workload.next(random)));
+    private void connectAllClients() throws InterruptedException, TimeoutException {
+        var responseFutures = new CompletableFuture<?>[clients.size()];
+        Arrays.setAll(responseFutures, i -> clients.get(i).ask(workload.next(random)));
         try {
             var _ =
-                    CompletableFuture.allOf(responses)
+                    CompletableFuture.allOf(responseFutures)
                             .get(FIRST_RESPONSE_TIMEOUT.toNanos(), NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException(
@@ -146,23 +146,24 @@ public final class Benchmark {
                     }
                 });
         warmUp(load.warmUp);
-        var usageBefore = ClusterResourceUsage.now(configuration);
+        var usageBefore = ClusterResourceUsage.queryAllServers(configuration);
         long startNanos = System.nanoTime();
         isMeasuring = true;
         Thread.sleep(load.time);
         isMeasuring = false;
-        double nanos = System.nanoTime() - startNanos;
-        var usageAfter = ClusterResourceUsage.now(configuration);
+        double elapsedNanos = System.nanoTime() - startNanos;
+        var usageAfter = ClusterResourceUsage.queryAllServers(configuration);
         isFinished = true;
         clients.getFirst().close();
-        long requests = latencies.getTotalCount();
+        long requestCount = latencies.getTotalCount();
         return new Result(
-                requests * TimeUnit.SECONDS.toNanos(1) / nanos,
+                requestCount * TimeUnit.SECONDS.toNanos(1) / elapsedNanos,
                 latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                 latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
                 usageBefore.flatMap(startUsage ->
-                        usageAfter.map(now -> cpuMicrosPerRequest(startUsage, now, requests))),
-                usageAfter.map(use -> use.residentBytes() / BYTES_PER_MEGABYTE));
+                        usageAfter.map(endUsage ->
+                                cpuMicrosPerRequest(startUsage, endUsage, requestCount))),
+                usageAfter.map(usage -> usage.residentBytes() / BYTES_PER_MEGABYTE));
     }
 
     /// Waits until throughput stops growing, which shows that the servers' JIT compilers have
@@ -171,19 +172,21 @@ public final class Benchmark {
         long bestThroughput = 0;
         int steadySeconds = 0;
         for (long second = 0;
-                second < maxDuration.toSeconds() && steadySeconds < STEADY_SECONDS;
+                second < maxDuration.toSeconds() && steadySeconds < REQUIRED_STEADY_SECONDS;
                 second++) {
-            responses.reset();
+            responseCounter.reset();
             Thread.sleep(Duration.ofSeconds(1));
-            steadySeconds = responses.sum() > bestThroughput * MIN_GROWTH ? 0 : steadySeconds + 1;
-            bestThroughput = Math.max(bestThroughput, responses.sum());
+            steadySeconds =
+                    responseCounter.sum() > bestThroughput * MIN_THROUGHPUT_GROWTH
+                            ? 0
+                            : steadySeconds + 1;
+            bestThroughput = Math.max(bestThroughput, responseCounter.sum());
         }
     }
 
     private static double cpuMicrosPerRequest(
-            ClusterResourceUsage startUsage, ClusterResourceUsage now, long requests) {
-        return (double) (now.processorMicros() - startUsage.processorMicros())
-                / Math.max(1, requests);
+            ClusterResourceUsage startUsage, ClusterResourceUsage endUsage, long requestCount) {
+        return (double) (endUsage.cpuMicros() - startUsage.cpuMicros()) / Math.max(1, requestCount);
     }
 
     private void sendNextRequest(Client client) {
@@ -191,10 +194,10 @@ public final class Benchmark {
         var _ =
                 client.ask(workload.next(random))
                         .whenComplete((_, failure) -> {
-                            responses.increment();
+                            responseCounter.increment();
                             if (isMeasuring && failure == null) {
-                                long latency = System.nanoTime() - startNanos;
-                                latencies.recordValue(Math.min(latency, MAX_LATENCY_NANOS));
+                                long latencyNanos = System.nanoTime() - startNanos;
+                                latencies.recordValue(Math.min(latencyNanos, MAX_LATENCY_NANOS));
                             }
                             if (!isFinished) {
                                 sendNextRequest(client);

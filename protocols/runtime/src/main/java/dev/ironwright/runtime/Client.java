@@ -40,60 +40,62 @@ public final class Client implements AutoCloseable {
     /// The default limit on requests in flight.
     private static final int DEFAULT_MAX_IN_FLIGHT = 256;
 
-    private static final int MAX_QUEUED = 1 << 16;
+    private static final int MAX_QUEUED_REQUESTS = 1 << 16;
 
     /// The maximum request size, leaving room for the protocol's headers.
-    private static final int MAX_REQUEST_BYTES = TcpTransport.CLIENT_FRAME - (1 << 10);
+    private static final int MAX_REQUEST_BYTES = TcpTransport.MAX_CLIENT_FRAME_BYTES - (1 << 10);
 
     private static final int TICK_MILLIS = 25;
 
     /// Names for sessions that replace ended ones. When they run out, the client reconnects.
-    private static final int SPARE_SESSIONS = 64;
+    private static final int SPARE_SESSION_COUNT = 64;
 
-    private final HostCode code;
+    private final HostCode hostCode;
     private final ClusterConfiguration configuration;
     private final int maxInFlight;
     private final ServerConnections connections;
     private final int maxRequestLength;
-    private volatile SessionPool pool;
+    private volatile SessionPool sessionPool;
 
     /// Exhausted pools with requests still in flight.
     private final List<SessionPool> drainingPools = new ArrayList<>();
 
-    private final List<Client> siblings = new ArrayList<>();
+    private final List<Client> siblingClients = new ArrayList<>();
     private final Queue<PendingRequest> queuedRequests = new ArrayDeque<>();
     private final Queue<PendingRequest> submittedRequests = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean drainScheduled = new AtomicBoolean();
-    private volatile boolean closed;
+    private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
+    private volatile boolean isClosed;
 
     private Client(
-            HostCode code,
+            HostCode hostCode,
             ClusterConfiguration configuration,
             int maxInFlight,
             ServerConnections connections) {
-        this.code = code;
+        this.hostCode = hostCode;
         this.configuration = configuration;
         this.maxInFlight = maxInFlight;
         this.connections = connections;
-        maxRequestLength = code.maxRequestLength(configuration.parameters());
-        pool = new SessionPool(code, configuration, connections, this::dispatchQueued);
-        connections.start(pool);
+        maxRequestLength = hostCode.maxRequestLength(configuration.parameters());
+        sessionPool =
+                new SessionPool(hostCode, configuration, connections, this::dispatchQueuedRequests);
+        connections.start(sessionPool);
     }
 
     /// Creates a client that connects in the background. Requests are queued until it is
     /// connected.
     ///
     /// @throws IOException if the TLS certificates cannot be loaded
-    public static Client connect(HostCode code, ClusterConfiguration configuration)
+    public static Client connect(HostCode hostCode, ClusterConfiguration configuration)
             throws IOException {
-        return connect(code, configuration, DEFAULT_MAX_IN_FLIGHT);
+        return connect(hostCode, configuration, DEFAULT_MAX_IN_FLIGHT);
     }
 
     /// Creates a client with a limit on concurrent requests.
     ///
     /// @param maxInFlight the maximum number of requests in flight; further requests are queued
     /// @throws IOException if the TLS certificates cannot be loaded
-    public static Client connect(HostCode code, ClusterConfiguration configuration, int maxInFlight)
+    public static Client connect(
+            HostCode hostCode, ClusterConfiguration configuration, int maxInFlight)
             throws IOException {
         if (maxInFlight < 1 || maxInFlight > ServerConnections.MOST_SESSIONS) {
             throw new IllegalArgumentException(
@@ -103,21 +105,23 @@ public final class Client implements AutoCloseable {
         var connections =
                 ServerConnections.of(
                         configuration,
-                        Math.min(maxInFlight + SPARE_SESSIONS, ServerConnections.MOST_SESSIONS));
-        var client = new Client(code, configuration, maxInFlight, connections);
+                        Math.min(
+                                maxInFlight + SPARE_SESSION_COUNT,
+                                ServerConnections.MOST_SESSIONS));
+        var client = new Client(hostCode, configuration, maxInFlight, connections);
         connections.every(TICK_MILLIS, client::tick);
         return client;
     }
 
     /// Creates another client that shares this one's thread and is closed with it.
-    Client newSibling() {
+    Client newSiblingClient() {
         var sibling =
                 new Client(
-                        code,
+                        hostCode,
                         configuration,
                         maxInFlight,
                         connections.beside(connections.sessions()));
-        connections.execute(() -> siblings.add(sibling));
+        connections.execute(() -> siblingClients.add(sibling));
         return sibling;
     }
 
@@ -131,9 +135,9 @@ public final class Client implements AutoCloseable {
             return rejectTooLong("bytes", request.length, MAX_REQUEST_BYTES);
         }
         if (request.length > maxRequestLength) {
-            int length = countCharacters(request);
-            if (length > maxRequestLength) {
-                return rejectTooLong("characters", length, maxRequestLength);
+            int characterCount = countCharacters(request);
+            if (characterCount > maxRequestLength) {
+                return rejectTooLong("characters", characterCount, maxRequestLength);
             }
         }
         if (connections.isOwnThread()) {
@@ -141,10 +145,10 @@ public final class Client implements AutoCloseable {
             return pendingRequest.response();
         }
         submittedRequests.add(pendingRequest);
-        if (closed) {
+        if (isClosed) {
             failAll(submittedRequests);
-        } else if (drainScheduled.compareAndSet(false, true)) {
-            connections.execute(this::drainSubmitted);
+        } else if (isDrainScheduled.compareAndSet(false, true)) {
+            connections.execute(this::drainSubmittedRequests);
         }
         return pendingRequest.response();
     }
@@ -187,7 +191,7 @@ public final class Client implements AutoCloseable {
 
     /// Returns the presumed leader, if known. Call it only on the client's I/O thread.
     public Optional<HostName> leader() {
-        return pool.leader();
+        return sessionPool.leader();
     }
 
     /// For internal use; this member is not public API.
@@ -201,7 +205,7 @@ public final class Client implements AutoCloseable {
 
     /// Returns the last connection error for each disconnected server.
     public Map<HostName, String> problems() {
-        return pool.connections().problems();
+        return sessionPool.connections().problems();
     }
 
     private String describeProblems() {
@@ -212,8 +216,8 @@ public final class Client implements AutoCloseable {
         return text.toString();
     }
 
-    private void drainSubmitted() {
-        drainScheduled.set(false);
+    private void drainSubmittedRequests() {
+        isDrainScheduled.set(false);
         for (var pendingRequest = submittedRequests.poll();
                 pendingRequest != null;
                 pendingRequest = submittedRequests.poll()) {
@@ -222,68 +226,73 @@ public final class Client implements AutoCloseable {
     }
 
     private void enqueue(PendingRequest pendingRequest) {
-        if (queuedRequests.size() >= MAX_QUEUED) {
-            queuedRequests.removeIf(queued -> queued.response().isDone());
+        if (queuedRequests.size() >= MAX_QUEUED_REQUESTS) {
+            queuedRequests.removeIf(queuedRequest -> queuedRequest.response().isDone());
         }
-        if (closed) {
+        if (isClosed) {
             pendingRequest.response().completeExceptionally(closedError());
-        } else if (queuedRequests.size() >= MAX_QUEUED) {
+        } else if (queuedRequests.size() >= MAX_QUEUED_REQUESTS) {
             pendingRequest
                     .response()
                     .completeExceptionally(
                             new RejectedExecutionException(
                                     "too many requests are queued; keep their number below "
-                                            + MAX_QUEUED));
+                                            + MAX_QUEUED_REQUESTS));
         } else {
             queuedRequests.add(pendingRequest);
-            dispatchQueued();
+            dispatchQueuedRequests();
         }
     }
 
-    private void dispatchQueued() {
-        while (!closed
+    private void dispatchQueuedRequests() {
+        while (!isClosed
                 && !queuedRequests.isEmpty()
-                && pool.connections().isAnyConnected()
-                && inFlight() < maxInFlight) {
+                && sessionPool.connections().isAnyConnected()
+                && inFlightCount() < maxInFlight) {
             if (queuedRequests.element().response().isDone()) {
                 queuedRequests.remove();
-            } else if (pool.isExhausted()) {
-                drainingPools.add(pool);
-                var newConnections = pool.connections().successor();
-                pool = new SessionPool(code, configuration, newConnections, this::dispatchQueued);
-                newConnections.start(pool);
+            } else if (sessionPool.isExhausted()) {
+                drainingPools.add(sessionPool);
+                var newConnections = sessionPool.connections().withNewSessionNames();
+                sessionPool =
+                        new SessionPool(
+                                hostCode,
+                                configuration,
+                                newConnections,
+                                this::dispatchQueuedRequests);
+                newConnections.start(sessionPool);
             } else {
-                pool.startRequest(queuedRequests.remove());
+                sessionPool.startRequest(queuedRequests.remove());
             }
         }
     }
 
-    private int inFlight() {
-        int count = pool.inFlight();
+    private int inFlightCount() {
+        int inFlightCount = sessionPool.inFlightCount();
         for (var oldPool : drainingPools) {
-            count += oldPool.inFlight();
+            inFlightCount += oldPool.inFlightCount();
         }
-        return count;
+        return inFlightCount;
     }
 
     private void tick() {
-        long now = System.nanoTime();
-        pool.tick(now);
+        long nowNanos = System.nanoTime();
+        sessionPool.tick(nowNanos);
         for (var oldPool : List.copyOf(drainingPools)) {
-            oldPool.tick(now);
-            if (oldPool.inFlight() == 0) {
+            oldPool.tick(nowNanos);
+            if (oldPool.inFlightCount() == 0) {
                 oldPool.close();
                 drainingPools.remove(oldPool);
             }
         }
-        dispatchQueued();
-        siblings.forEach(Client::tick);
+        dispatchQueuedRequests();
+        siblingClients.forEach(Client::tick);
     }
 
     /// Ends the sessions and closes the connections. Pending requests fail.
     @Override
     public void close() {
-        closed = true;
+        isClosed = true;
         try {
             if (connections.isOwnThread()) {
                 endSessions();
@@ -298,10 +307,10 @@ public final class Client implements AutoCloseable {
     }
 
     private void endSessions() {
-        closed = true;
-        pool.close();
+        isClosed = true;
+        sessionPool.close();
         drainingPools.forEach(SessionPool::close);
-        siblings.forEach(Client::endSessions);
+        siblingClients.forEach(Client::endSessions);
         failAll(queuedRequests);
     }
 
@@ -317,12 +326,12 @@ public final class Client implements AutoCloseable {
         return new IllegalStateException("the client is closed");
     }
 
-    private static CompletableFuture<byte[]> rejectTooLong(String unit, int length, int limit) {
+    private static CompletableFuture<byte[]> rejectTooLong(String unitName, int length, int limit) {
         return CompletableFuture.failedFuture(
                 new IllegalArgumentException(
                         ("the request is too long: it has %d %s, and the limit is %d."
                                         + " Split it into smaller requests")
-                                .formatted(length, unit, limit)));
+                                .formatted(length, unitName, limit)));
     }
 
     /// Returns the request's length in characters as servers count it: each byte that is not

@@ -13,15 +13,18 @@ public interface ClientSession {
 
     /// Opens a session of the protocol with the delivery guarantees of the model's network.
     static ClientSession open(
-            HostCode code, HostName self, List<HostName> servers, Map<String, String> parameters) {
-        var session = code.session(self, servers, parameters);
-        if (code.boundsSessions() && session instanceof NumberedSession numberedSession) {
+            HostCode hostCode,
+            HostName clientName,
+            List<HostName> servers,
+            Map<String, String> protocolParameters) {
+        var session = hostCode.session(clientName, servers, protocolParameters);
+        if (hostCode.boundsSessions() && session instanceof NumberedSession numberedSession) {
             numberedSession.allowEviction();
         }
-        if (!code.toleratesDuplicates()) {
+        if (!hostCode.toleratesDuplicates()) {
             session = new ReliableSession(session, servers);
         }
-        return code.expiresSessions() ? new RegisteredSession(session) : session;
+        return hostCode.expiresSessions() ? new RegisteredSession(session) : session;
     }
 
     /// Takes over routing hints from a session whose request timed out.
@@ -32,12 +35,13 @@ public interface ClientSession {
         return Optional.empty();
     }
 
-    /// Makes request numbers exceed `number`, if the protocol's numbers are wide enough. Call
-    /// it before the first request, and again between requests if [HostCode#boundsSessions].
+    /// Makes request numbers exceed `requestNumber`, if the protocol's numbers are wide enough.
+    /// Call it before the first request, and again between requests if
+    /// [HostCode#boundsSessions].
     ///
     /// This keeps servers from discarding requests as duplicates when a new client happens to
     /// reuse an earlier client's name.
-    default void startAfter(long number) {}
+    default void startAfter(long requestNumber) {}
 
     /// Starts a request and returns the messages to send. The previous request must have
     /// completed.
@@ -49,7 +53,7 @@ public interface ClientSession {
     /// Handles a message from a server.
     ///
     /// @throws SessionExpiredException if the server has discarded this session
-    Heard hear(HostName source, byte[] message);
+    Heard hear(HostName sender, byte[] message);
 
     /// Returns true if the first reply from any server completes a request, so that other
     /// servers may suppress theirs.

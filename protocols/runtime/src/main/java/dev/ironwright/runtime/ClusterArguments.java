@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// [IllegalArgumentException].
 record ClusterArguments(String command, List<String> operands, Map<String, String> options) {
 
-    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
     private static final int MAX_CLIENTS = 1024;
 
     static ClusterArguments parse(List<String> arguments) {
@@ -41,18 +41,19 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
         }
         require(!operands.isEmpty(), "the command is missing");
         var command = operands.removeFirst();
-        var syntax =
+        var commandSyntax =
                 ClusterCommands.COMMANDS.stream()
-                        .filter(each -> each.name().equals(command))
+                        .filter(commandEntry -> commandEntry.name().equals(command))
                         .findFirst();
-        require(syntax.isPresent(), "unknown command " + command);
-        var expectedOperands = syntax.orElseThrow().arguments();
-        int minOperands = expectedOperands.isEmpty() ? 0 : 1;
+        require(commandSyntax.isPresent(), "unknown command " + command);
+        var expectedOperands = commandSyntax.orElseThrow().arguments();
+        int minOperandCount = expectedOperands.isEmpty() ? 0 : 1;
         require(
-                operands.size() == minOperands
-                        || (operands.size() > minOperands && expectedOperands.contains("...")),
+                operands.size() == minOperandCount
+                        || (operands.size() > minOperandCount && expectedOperands.contains("...")),
                 "%s takes %s"
-                        .formatted(command, minOperands == 0 ? "no arguments" : expectedOperands));
+                        .formatted(
+                                command, minOperandCount == 0 ? "no arguments" : expectedOperands));
         require(
                 command.equals("bench")
                         || !(options.containsKey("--for") || options.containsKey("--clients")),
@@ -66,12 +67,12 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
         return new ClusterArguments(command, operands, options);
     }
 
-    Path config() {
+    Path configFile() {
         return Path.of(options.getOrDefault("--config", "cluster.conf"));
     }
 
     /// Returns the token of a restore, which is random if one command restores all servers.
-    String token(boolean isPartialRestore) {
+    String restoreToken(boolean isPartialRestore) {
         require(
                 !isPartialRestore || options.containsKey("--token"),
                 "restoring individual servers needs --token. Choose a new text for each restore,"
@@ -79,23 +80,24 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
         return options.getOrDefault("--token", UUID.randomUUID().toString());
     }
 
-    boolean json() {
+    boolean isJsonFormat() {
         return "json".equals(options.get("--format"));
     }
 
-    int clients() {
-        var text = options.getOrDefault("--clients", "1");
+    int clientCount() {
+        var clientCountText = options.getOrDefault("--clients", "1");
         require(
-                text.matches("[1-9]\\d{0,3}") && Integer.parseInt(text) <= MAX_CLIENTS,
+                clientCountText.matches("[1-9]\\d{0,3}")
+                        && Integer.parseInt(clientCountText) <= MAX_CLIENTS,
                 "--clients must be a number from 1 to " + MAX_CLIENTS);
-        return Integer.parseInt(text);
+        return Integer.parseInt(clientCountText);
     }
 
-    Duration time(String option, String fallback) {
-        var time = TIME.matcher(options.getOrDefault(option, fallback));
-        require(time.matches(), option + " must be a time such as 500ms, 10s, 5m or 1h");
-        long amount = Long.parseLong(time.group(1));
-        return switch (time.group(2)) {
+    Duration durationOption(String option, String defaultValue) {
+        var durationMatcher = DURATION_PATTERN.matcher(options.getOrDefault(option, defaultValue));
+        require(durationMatcher.matches(), option + " must be a time such as 500ms, 10s, 5m or 1h");
+        long amount = Long.parseLong(durationMatcher.group(1));
+        return switch (durationMatcher.group(2)) {
             case "ms" -> Duration.ofMillis(amount);
             case "s" -> Duration.ofSeconds(amount);
             case "m" -> Duration.ofMinutes(amount);
@@ -104,15 +106,15 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     }
 
     /// Reads the operands from this index on as names or indexes of servers.
-    List<HostName> servers(int from, List<HostName> allServers) {
+    List<HostName> serverOperands(int firstOperandIndex, List<HostName> allServers) {
         return operands.stream()
-                .skip(from)
-                .map(argument -> server(argument, allServers))
+                .skip(firstOperandIndex)
+                .map(argument -> parseServer(argument, allServers))
                 .distinct()
                 .toList();
     }
 
-    private static HostName server(String argument, List<HostName> allServers) {
+    private static HostName parseServer(String argument, List<HostName> allServers) {
         return allServers.stream()
                 .filter(server ->
                         argument.equals(server.toString())

@@ -66,32 +66,34 @@ public final class ClusterCommands {
                     new Syntax("--clients", "N", "bench: concurrent connections (default: 1)"),
                     new Syntax("--format", "FORMAT", "text or json"));
 
-    private final HostCode code;
+    private final HostCode hostCode;
     private final ClusterArguments arguments;
     private final ClusterConfiguration configuration;
-    private final ClusterData data;
+    private final ClusterBackups clusterData;
     private final Duration timeout;
     private final PrintStream out;
 
-    private ClusterCommands(HostCode code, ClusterArguments arguments, PrintStream out)
+    private ClusterCommands(HostCode hostCode, ClusterArguments arguments, PrintStream out)
             throws BadConfigurationException {
-        this.code = code;
+        this.hostCode = hostCode;
         this.arguments = arguments;
         this.out = out;
-        timeout = arguments.time("--timeout", "30s");
-        configuration = ClusterConfiguration.read(arguments.config(), code);
-        data = new ClusterData(code, configuration);
+        timeout = arguments.durationOption("--timeout", "30s");
+        configuration = ClusterConfiguration.read(arguments.configFile(), hostCode);
+        clusterData = new ClusterBackups(hostCode, configuration);
     }
 
     /// Runs a command line.
     ///
     /// @return false if `status` found a problem
-    /// @throws IllegalArgumentException if the arguments are invalid or the operation is not allowed
+    /// @throws IllegalArgumentException if the arguments are invalid or the operation is not
+    ///     allowed
     /// @throws IOException if the operation failed
-    public static boolean run(HostCode code, List<String> commandLine, PrintStream out)
+    public static boolean run(HostCode hostCode, List<String> commandLine, PrintStream out)
             throws BadConfigurationException, IOException, InterruptedException {
         try {
-            return new ClusterCommands(code, ClusterArguments.parse(commandLine), out).execute();
+            return new ClusterCommands(hostCode, ClusterArguments.parse(commandLine), out)
+                    .executeCommand();
         } catch (TimeoutException e) {
             throw new IOException(
                     e.getMessage()
@@ -115,90 +117,105 @@ public final class ClusterCommands {
         }
     }
 
-    private boolean execute() throws IOException, InterruptedException, TimeoutException {
-        var text = String.join(" ", arguments.operands());
+    private boolean executeCommand() throws IOException, InterruptedException, TimeoutException {
+        var requestText = String.join(" ", arguments.operands());
         switch (arguments.command()) {
             case "request" -> {
-                var response = request(text);
-                print(response, Map.of("response", response));
+                var response = sendRequest(requestText);
+                printResult(response, Map.of("response", response));
             }
-            case "bench" -> bench(text);
+            case "bench" -> runBenchmark(requestText);
             case "restore" -> {
-                var selectedServers = arguments.servers(1, configuration.servers());
+                var selectedServers = arguments.serverOperands(1, configuration.servers());
                 var servers = selectedServers.isEmpty() ? configuration.servers() : selectedServers;
-                data.restore(
+                clusterData.restore(
                         Path.of(arguments.operands().getFirst()),
                         servers,
-                        arguments.token(servers.size() < configuration.servers().size()));
+                        arguments.restoreToken(servers.size() < configuration.servers().size()));
                 printDirectories(servers, "Start the servers once all of them are restored.");
             }
             default -> {
-                try (var admin = AdminClient.connect(configuration, timeout)) {
-                    return administer(admin);
+                try (var adminClient = AdminClient.connect(configuration, timeout)) {
+                    return runAdminCommand(adminClient);
                 }
             }
         }
         return true;
     }
 
-    private boolean administer(AdminClient admin)
+    private boolean runAdminCommand(AdminClient adminClient)
             throws IOException, InterruptedException, TimeoutException {
-        var status = new ClusterStatus(configuration, admin);
+        var status = new ClusterStatus(configuration, adminClient);
         switch (arguments.command()) {
             case "status" -> {
-                print(status.text(), status.json());
+                printResult(status.toTable(), status.toJsonFields());
                 return status.isHealthy();
             }
             case "backup" -> {
                 var file = Path.of(arguments.operands().getFirst());
-                data.backup(admin, file);
-                var rebuiltServers = names(admin.unreachable.keySet());
+                clusterData.backup(adminClient, file);
+                var rebuiltServers = toStrings(adminClient.errorsByUnreachableServer.keySet());
                 var rebuildNote =
                         rebuiltServers.isEmpty()
                                 ? ""
                                 : " Unreachable, and rebuilt from the others: "
                                         + String.join(", ", rebuiltServers);
-                long bytes = Files.size(file);
-                print(
-                        "Wrote %s (%s bytes).%s".formatted(file, bytes, rebuildNote),
-                        Map.of("file", file.toString(), "bytes", bytes, "rebuilt", rebuiltServers));
+                long fileSizeBytes = Files.size(file);
+                printResult(
+                        "Wrote %s (%s bytes).%s".formatted(file, fileSizeBytes, rebuildNote),
+                        Map.of(
+                                "file",
+                                file.toString(),
+                                "bytes",
+                                fileSizeBytes,
+                                "rebuilt",
+                                rebuiltServers));
             }
             case "replace" -> {
-                var lostServers = arguments.servers(0, configuration.servers());
-                data.replace(admin, lostServers);
+                var lostServers = arguments.serverOperands(0, configuration.servers());
+                clusterData.replaceLostServers(adminClient, lostServers);
                 printDirectories(
                         lostServers,
-                        "Start %s now.".formatted(String.join(", ", names(lostServers))));
+                        "Start %s now.".formatted(String.join(", ", toStrings(lostServers))));
             }
             default -> changeMembers(status);
         }
         return true;
     }
 
-    private String request(String text) throws IOException, InterruptedException, TimeoutException {
-        try (var client = Client.connect(code, configuration)) {
-            return new String(client.ask(text.getBytes(UTF_8), timeout), UTF_8);
+    private String sendRequest(String requestText)
+            throws IOException, InterruptedException, TimeoutException {
+        try (var client = Client.connect(hostCode, configuration)) {
+            return new String(client.ask(requestText.getBytes(UTF_8), timeout), UTF_8);
         }
     }
 
-    private void bench(String text) throws IOException, InterruptedException, TimeoutException {
-        var time = arguments.time("--for", "10s");
-        var load = new Benchmark.Load(arguments.clients(), arguments.clients(), time, time);
-        var _ = request(text); // Fails within --timeout if the cluster is down.
-        var result = Benchmark.run(code, configuration, Workload.fixed(text.getBytes(UTF_8)), load);
-        out.println(arguments.json() ? result.json() : result.text().stripTrailing());
+    private void runBenchmark(String requestText)
+            throws IOException, InterruptedException, TimeoutException {
+        var duration = arguments.durationOption("--for", "10s");
+        var load =
+                new Benchmark.Load(
+                        arguments.clientCount(), arguments.clientCount(), duration, duration);
+        var _ = sendRequest(requestText); // Fails within --timeout if the cluster is down.
+        var benchmarkResult =
+                Benchmark.run(
+                        hostCode, configuration, Workload.fixed(requestText.getBytes(UTF_8)), load);
+        out.println(
+                arguments.isJsonFormat()
+                        ? benchmarkResult.json()
+                        : benchmarkResult.text().stripTrailing());
     }
 
     private void changeMembers(ClusterStatus status)
             throws IOException, InterruptedException, TimeoutException {
-        var server = arguments.servers(0, configuration.servers()).getFirst();
-        var host = code.start(server, configuration.servers(), configuration.parameters());
+        var server = arguments.serverOperands(0, configuration.servers()).getFirst();
+        var host = hostCode.start(server, configuration.servers(), configuration.parameters());
         if (host.replicaView().map(ReplicaView::members).orElse(List.of()).isEmpty()) {
             throw new IllegalArgumentException(
-                    code.protocol() + " does not support membership changes.");
+                    hostCode.protocol() + " does not support membership changes.");
         }
-        var reachableServers = status.admin().statuses.keySet();
-        var members = new TreeSet<>(status.members());
+        var reachableServers = status.adminClient().statusByServer.keySet();
+        var members = new TreeSet<>(status.votingMembers());
         if (arguments.command().equals("remove")) {
             members.remove(server);
         } else if (reachableServers.contains(server)) {
@@ -211,25 +228,27 @@ public final class ClusterCommands {
                     "the change would leave no reachable majority of members. Start or add a server"
                             + " first.");
         }
-        var response = request(arguments.command() + " " + server.index());
+        var response = sendRequest(arguments.command() + " " + server.index());
         if (!response.equals("done")) {
             throw new IOException("the cluster rejected the change: " + response);
         }
-        print("Members: " + String.join(", ", names(members)), Map.of("members", names(members)));
+        printResult(
+                "Members: " + String.join(", ", toStrings(members)),
+                Map.of("members", toStrings(members)));
     }
 
     private void printDirectories(List<HostName> servers, String nextStepHint) {
-        var directories = names(servers.stream().map(data::directory).toList());
-        print(
+        var directories = toStrings(servers.stream().map(clusterData::dataDirectory).toList());
+        printResult(
                 "Created %s. %s".formatted(String.join(", ", directories), nextStepHint),
                 Map.of("directories", directories));
     }
 
-    private static List<String> names(Collection<?> values) {
+    private static List<String> toStrings(Collection<?> values) {
         return values.stream().map(Object::toString).toList();
     }
 
-    private void print(String text, Map<String, Object> json) {
-        out.println(arguments.json() ? new Gson().toJson(new TreeMap<>(json)) : text);
+    private void printResult(String text, Map<String, Object> jsonFields) {
+        out.println(arguments.isJsonFormat() ? new Gson().toJson(new TreeMap<>(jsonFields)) : text);
     }
 }

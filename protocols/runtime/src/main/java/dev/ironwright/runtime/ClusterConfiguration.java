@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.config.ClusterReader;
+import dev.ironwright.runtime.internal.config.ClusterConfigReader;
 import dev.ironwright.runtime.internal.config.ConfigurationFile;
 
 import java.net.InetSocketAddress;
@@ -55,27 +55,27 @@ public record ClusterConfiguration(
 
     /// Creates a configuration without Redis listeners.
     public ClusterConfiguration(
-            String protocol,
-            String name,
-            Map<HostName, InetSocketAddress> hosts,
+            String protocolName,
+            String clusterName,
+            Map<HostName, InetSocketAddress> serverAddresses,
             Map<String, String> parameters,
-            Optional<Path> data,
-            Optional<Certificates> tls,
-            boolean open,
-            boolean udp,
-            Optional<Integer> status,
-            Optional<Path> log) {
+            Optional<Path> dataDirectory,
+            Optional<Certificates> tlsCertificates,
+            boolean allowsPlaintextRemote,
+            boolean usesUdp,
+            Optional<Integer> firstStatusPort,
+            Optional<Path> stepLogDirectory) {
         this(
-                protocol,
-                name,
-                hosts,
+                protocolName,
+                clusterName,
+                serverAddresses,
                 parameters,
-                data,
-                tls,
-                open,
-                udp,
-                status,
-                log,
+                dataDirectory,
+                tlsCertificates,
+                allowsPlaintextRemote,
+                usesUdp,
+                firstStatusPort,
+                stepLogDirectory,
                 Optional.empty());
     }
 
@@ -121,8 +121,8 @@ public record ClusterConfiguration(
     /// Reads a configuration file and validates it against the protocol.
     ///
     /// @throws BadConfigurationException if the file is unreadable or invalid
-    public static ClusterConfiguration read(Path file, HostCode code)
+    public static ClusterConfiguration read(Path file, HostCode hostCode)
             throws BadConfigurationException {
-        return new ClusterReader(ConfigurationFile.read(file), code).read();
+        return new ClusterConfigReader(ConfigurationFile.read(file), hostCode).read();
     }
 }

@@ -9,64 +9,66 @@ import java.util.List;
 import java.util.Map;
 
 /// Summarizes the statuses of a cluster's servers.
-record ClusterStatus(ClusterConfiguration configuration, AdminClient admin) {
+record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient) {
 
-    private static final String ROW = "%-12s %-22s %-12s %-9s %s";
+    private static final String ROW_FORMAT = "%-12s %-22s %-12s %-9s %s";
 
     /// Returns whether every server responds and has accepted all of its peers.
     boolean isHealthy() {
-        return admin.unreachable.isEmpty()
-                && admin.statuses.values().stream()
+        return adminClient.errorsByUnreachableServer.isEmpty()
+                && adminClient.statusByServer.values().stream()
                         .allMatch(status -> missingPeers(status).isEmpty());
     }
 
     /// Returns the voting members, preferably as a leader knows them.
-    List<HostName> members() {
-        var names =
-                admin.statuses.values().stream()
+    List<HostName> votingMembers() {
+        var memberNames =
+                adminClient.statusByServer.values().stream()
                         .max(Comparator.comparing(ClusterStatus::isLeader))
                         .map(status -> status.getAsJsonArray("members"));
         return configuration.servers().stream()
                 .filter(server ->
-                        names.isEmpty()
-                                || names.get().contains(new JsonPrimitive(server.toString())))
+                        memberNames.isEmpty()
+                                || memberNames.get().contains(new JsonPrimitive(server.toString())))
                 .toList();
     }
 
-    Map<String, Object> json() {
+    Map<String, Object> toJsonFields() {
         return Map.of(
                 "healthy",
                 isHealthy(),
                 "servers",
-                admin.statuses,
+                adminClient.statusByServer,
                 "unreachable",
-                admin.unreachable);
+                adminClient.errorsByUnreachableServer);
     }
 
-    String text() {
+    String toTable() {
         var lines =
                 new ArrayList<>(
-                        List.of(ROW.formatted("SERVER", "ADDRESS", "ROLE", "UPTIME", "PROBLEM")));
+                        List.of(
+                                ROW_FORMAT.formatted(
+                                        "SERVER", "ADDRESS", "ROLE", "UPTIME", "PROBLEM")));
         configuration
                 .hosts()
-                .forEach((server, socket) -> {
-                    var address = socket.getHostString() + ":" + socket.getPort();
-                    var status = admin.statuses.get(server);
+                .forEach((server, socketAddress) -> {
+                    var address = socketAddress.getHostString() + ":" + socketAddress.getPort();
+                    var status = adminClient.statusByServer.get(server);
                     if (status == null) {
                         lines.add(
-                                ROW.formatted(
+                                ROW_FORMAT.formatted(
                                         server,
                                         address,
                                         "unreachable",
                                         "-",
-                                        admin.unreachable.get(server)));
+                                        adminClient.errorsByUnreachableServer.get(server)));
                     } else {
                         var missingPeerNames = String.join(", ", missingPeers(status));
                         lines.add(
-                                ROW.formatted(
+                                ROW_FORMAT.formatted(
                                         server,
                                         address,
-                                        role(server, status),
+                                        roleLabel(server, status),
                                         status.get("upSeconds") + "s",
                                         missingPeerNames.isEmpty()
                                                 ? "-"
@@ -76,14 +78,14 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient admin) {
         return String.join(System.lineSeparator(), lines);
     }
 
-    private String role(HostName server, JsonObject status) {
+    private String roleLabel(HostName server, JsonObject status) {
         if (!status.has("leader")) {
             return "server";
         }
         if (isLeader(status)) {
             return "leader";
         }
-        return members().contains(server) ? "follower" : "non-voting";
+        return votingMembers().contains(server) ? "follower" : "non-voting";
     }
 
     private static boolean isLeader(JsonObject status) {

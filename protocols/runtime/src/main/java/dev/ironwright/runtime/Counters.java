@@ -51,47 +51,47 @@ public final class Counters {
 
     private static final long MAX_SYNC_MICROS = 60_000_000;
 
-    private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
-    private final LongAdder syncNanos = new LongAdder();
-    private final AtomicHistogram syncs = new AtomicHistogram(MAX_SYNC_MICROS, 2);
+    private final Map<Count, LongAdder> addersByCounter = new EnumMap<>(Count.class);
+    private final LongAdder totalSyncNanos = new LongAdder();
+    private final AtomicHistogram syncMicrosHistogram = new AtomicHistogram(MAX_SYNC_MICROS, 2);
 
     /// Creates counters that are all zero.
     public Counters() {
-        for (var count : Count.values()) {
-            counts.put(count, new LongAdder());
+        for (var counter : Count.values()) {
+            addersByCounter.put(counter, new LongAdder());
         }
     }
 
     /// Increments a counter.
-    public void add(Count count) {
-        add(count, 1);
+    public void add(Count counter) {
+        add(counter, 1);
     }
 
     /// Adds an amount to a counter.
-    public void add(Count count, long amount) {
-        adder(count).add(amount);
+    public void add(Count counter, long amount) {
+        adderOf(counter).add(amount);
     }
 
     /// Returns a counter's current value.
-    public long get(Count count) {
-        return adder(count).sum();
+    public long get(Count counter) {
+        return adderOf(counter).sum();
     }
 
-    private LongAdder adder(Count count) {
-        return Objects.requireNonNull(counts.get(count));
+    private LongAdder adderOf(Count counter) {
+        return Objects.requireNonNull(addersByCounter.get(counter));
     }
 
     long totalSyncMicros() {
-        return syncNanos.sum() / 1000;
+        return totalSyncNanos.sum() / 1000;
     }
 
-    void recordSync(long nanos) {
-        syncNanos.add(nanos);
-        syncs.recordValue(Math.clamp(nanos / 1000, 0, MAX_SYNC_MICROS));
+    void recordSync(long durationNanos) {
+        totalSyncNanos.add(durationNanos);
+        syncMicrosHistogram.recordValue(Math.clamp(durationNanos / 1000, 0, MAX_SYNC_MICROS));
     }
 
     /// Returns a histogram of journal write latency, including fsync, in microseconds.
     public Histogram syncMicros() {
-        return syncs.copy();
+        return syncMicrosHistogram.copy();
     }
 }

@@ -28,14 +28,14 @@ public interface Host {
     /// Delivers a packet to the host's receive actions. The array must not be modified
     /// afterwards.
     ///
-    /// @param now the time in Unix milliseconds
-    Reception receive(HostName source, byte[] message, long now);
+    /// @param nowMillis the time in Unix milliseconds
+    Reception receive(HostName sender, byte[] message, long nowMillis);
 
     /// Tries each action that needs no packet once, in a fixed order.
     ///
-    /// @param now the time in Unix milliseconds
+    /// @param nowMillis the time in Unix milliseconds
     /// @return true if the state changed or a message was sent
-    boolean act(long now);
+    boolean act(long nowMillis);
 
     /// Removes and returns the outgoing messages, in send order.
     List<Sent> drain();

@@ -68,28 +68,36 @@ public interface HostCode {
 
     /// Creates a host in its initial state. [Host#drain] returns its initial messages.
     ///
-    /// @param hosts all servers, grouped by role
+    /// @param servers all servers, grouped by role
     /// @throws IllegalArgumentException if a parameter is unknown or out of range
-    Host start(HostName self, List<HostName> hosts, Map<String, String> parameters);
+    Host start(HostName hostName, List<HostName> servers, Map<String, String> parameters);
 
     /// Restores a host from the result of [Host#state].
     ///
     /// @throws IOException if the state cannot be decoded
-    Host restore(HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state)
+    Host restore(
+            HostName hostName,
+            List<HostName> servers,
+            Map<String, String> parameters,
+            byte[] encodedState)
             throws IOException;
 
     /// Like [#restore], but the state may lack trailing components, which get their initial
     /// values. The caller must have verified the snapshot's checksum and owner.
     default Host restoreSnapshot(
-            HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state)
+            HostName hostName,
+            List<HostName> servers,
+            Map<String, String> parameters,
+            byte[] encodedState)
             throws IOException {
-        return restore(self, hosts, parameters, state);
+        return restore(hostName, servers, parameters, encodedState);
     }
 
     /// Creates a client session.
     ///
     /// @throws UnsupportedOperationException if the protocol has no clients
-    ClientSession session(HostName self, List<HostName> hosts, Map<String, String> parameters);
+    ClientSession session(
+            HostName hostName, List<HostName> servers, Map<String, String> parameters);
 
     /// Returns the setting `NAME=VALUE` under which the protocol serves a [KeyValueClient]: an
     /// empty string if it always does, and no value if it never does.

@@ -7,9 +7,9 @@ import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.FrameQueue;
 import dev.ironwright.runtime.internal.host.Handshake;
 import dev.ironwright.runtime.internal.host.HeldFrames;
+import dev.ironwright.runtime.internal.host.HostActionRunner;
 import dev.ironwright.runtime.internal.host.HostClock;
-import dev.ironwright.runtime.internal.host.HostTurn;
-import dev.ironwright.runtime.internal.host.Link;
+import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
@@ -52,23 +52,23 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final Transport transport;
     private final Counters counters;
     private final boolean toleratesLoss;
-    private final HostTurn hostTurn;
-    private final Map<HostName, Link> links = new HashMap<>();
-    private final List<Link> allLinks = new ArrayList<>();
-    private final FrameQueue fromServers;
-    private final FrameQueue fromClients;
+    private final HostActionRunner hostTurn;
+    private final Map<HostName, ReliablePeerLink> linksByPeer = new HashMap<>();
+    private final List<ReliablePeerLink> peerLinks = new ArrayList<>();
+    private final FrameQueue serverFrameQueue;
+    private final FrameQueue clientFrameQueue;
     private final HeldFrames heldFrames = new HeldFrames();
-    private final RequestBatching batching = new RequestBatching();
+    private final RequestBatching requestBatching = new RequestBatching();
     private @Nullable CompletableFuture<?> pendingWrite;
     private long writeStartNanos;
 
     /// The snapshot to start when the current write completes.
-    private @Nullable Supplier<byte[]> snapshot;
+    private @Nullable Supplier<byte[]> pendingSnapshot;
 
     private final HostClock clock = new HostClock();
-    private final SessionExpiry sessions;
+    private final SessionExpiry sessionExpiry;
 
-    private boolean paused;
+    private boolean isPaused;
     private @Nullable HostStoppedException fatalError;
 
     private HostLoop(
@@ -85,20 +85,28 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.counters = counters;
         toleratesLoss = setup.code().toleratesLoss();
 
-        sessions = new SessionExpiry(host, transport);
-        hostTurn = new HostTurn(host, setup.code(), options, counters);
+        sessionExpiry = new SessionExpiry(host, transport);
+        hostTurn = new HostActionRunner(host, setup.code(), options, counters);
         for (var peer : host.peers()) {
-            if (peer != host.self()) {
+            if (peer != host.selfPeer()) {
                 var handshake = new Handshake(host, peer, journal.incarnation(), options);
-                var timeout = new RetransmissionTimeout(transport.losesFrames());
-                allLinks.add(
-                        new Link(host, peer, handshake, counters, timeout, options.bytesPerPeer()));
-                links.put(peer.name, allLinks.getLast());
+                var retransmissionTimeout = new RetransmissionTimeout(transport.losesFrames());
+                peerLinks.add(
+                        new ReliablePeerLink(
+                                host,
+                                peer,
+                                handshake,
+                                counters,
+                                retransmissionTimeout,
+                                options.bytesPerPeer()));
+                linksByPeer.put(peer.name, peerLinks.getLast());
             }
         }
-        fromServers =
-                new FrameQueue(Integer.MAX_VALUE, 2 * Link.WINDOW_BYTES * setup.hosts().size());
-        fromClients = new FrameQueue(options.clientPackets(), options.bytesPerPeer());
+        serverFrameQueue =
+                new FrameQueue(
+                        Integer.MAX_VALUE,
+                        2 * ReliablePeerLink.WINDOW_BYTES * setup.hosts().size());
+        clientFrameQueue = new FrameQueue(options.clientPackets(), options.bytesPerPeer());
     }
 
     /// Creates a loop and recovers its host from the journal. On failure, the caller must close
@@ -114,42 +122,42 @@ public final class HostLoop implements Transport.Listener, Closeable {
             throws IOException {
         var _ = setup.code().codeDigest(); // Cached now, so that no handshake waits for it.
         var host = new DurableHost(setup);
-        journal.replay(host.replay());
+        journal.replay(host.journalReplayer());
         return new HostLoop(setup, host, options, journal, transport, counters);
     }
 
     @Override
     public void connected(HostName peer) {
-        var link = links.get(peer);
-        if (link != null) {
-            heldFrames.drop(peer);
-            link.connected();
+        var peerLink = linksByPeer.get(peer);
+        if (peerLink != null) {
+            heldFrames.dropFramesTo(peer);
+            peerLink.onConnected();
         }
     }
 
     @Override
-    public void received(HostName source, byte[] frame) {
-        if (host.peer(source) == null) {
-            if (!fromClients.offer(source, frame)) {
+    public void received(HostName sender, byte[] frame) {
+        if (host.peer(sender) == null) {
+            if (!clientFrameQueue.offer(sender, frame)) {
                 counters.add(Count.CLIENT_PACKETS_DROPPED);
             }
-        } else if (!fromServers.offer(source, frame)) {
+        } else if (!serverFrameQueue.offer(sender, frame)) {
             counters.add(Count.PEER_FRAMES_DROPPED);
         }
     }
 
     /// Runs one iteration of the loop.
     ///
-    /// @param now the system time in Unix milliseconds; the host's time stays monotonic if it
+    /// @param nowMillis the system time in Unix milliseconds; the host's time stays monotonic if it
     ///   jumps
     /// @return the milliseconds until the next turn is due without input; 0 if work remains
     /// @throws HostStoppedException on a fatal error, and on every later call
-    public long turn(long now) {
+    public long turn(long nowMillis) {
         if (fatalError != null) {
             throw fatalError;
         }
         try {
-            return run(now);
+            return runTurn(nowMillis);
         } catch (HostStoppedException e) {
             fatalError = e;
         } catch (IOException e) {
@@ -166,60 +174,62 @@ public final class HostLoop implements Transport.Listener, Closeable {
         throw fatalError;
     }
 
-    private long run(long now) throws IOException {
+    private long runTurn(long nowMillis) throws IOException {
         counters.add(Count.TURNS);
-        host.advance(clock.elapsed(host.time, now));
-        finishWriting();
-        if (pendingWrite != null && host.log().size() > MAX_UNWRITTEN_BYTES) {
+        host.advanceClock(clock.elapsedMillis(host.timeMillis, nowMillis));
+        finishWriteIfDone();
+        if (pendingWrite != null && host.journalBuffer().sizeBytes() > MAX_UNWRITTEN_BYTES) {
             return TICK_MILLIS;
         }
-        boolean hasMoreWork = step();
-        reportOversized();
+        boolean hasMoreWork = deliverAndAct();
+        reportOversizedMessages();
         limitBacklogs();
         if (pendingWrite == null) {
-            send();
+            journalAndSendOutput();
         }
         if (pendingWrite == null && journal.wantsSnapshot()) {
-            snapshot = Snapshots.capture(host, options.reports());
-            write();
-            finishWriting();
+            pendingSnapshot = Snapshots.capture(host, options.reports());
+            startJournalWrite();
+            finishWriteIfDone();
         }
-        if (hasMoreWork || !fromServers.isEmpty()) {
+        if (hasMoreWork || !serverFrameQueue.isEmpty()) {
             return 0;
         }
-        return paused || fromClients.isEmpty()
+        return isPaused || clientFrameQueue.isEmpty()
                 ? TICK_MILLIS
-                : batching.delay(fromClients.size(), host.time);
+                : requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis);
     }
 
     /// Delivers packets and runs actions. Returns true if the host has more to do.
-    private boolean step() {
-        long sentBefore = host.sent;
-        int repliesBefore = host.pendingReplies();
-        boolean deliveredServerFrames = deliverServerFrames();
-        if (paused) {
-            host.drain();
+    private boolean deliverAndAct() {
+        long sentCountBefore = host.sentMessageCount;
+        int replyCountBefore = host.pendingReplyCount();
+        boolean didDeliverServerFrames = deliverServerFrames();
+        if (isPaused) {
+            host.routeOutput();
             return false;
         }
-        sessions.sweep(fromClients);
-        boolean deliveredRequests =
-                batching.delay(fromClients.size(), host.time) == 0 && deliverClientPackets();
-        boolean hasMoreWork = hostTurn.runUntilIdle(deliveredServerFrames || deliveredRequests);
-        batching.turnEnded(
-                deliveredRequests && host.sent > sentBefore,
-                host.pendingReplies() > repliesBefore,
-                host.time);
+        sessionExpiry.expireDisconnected(clientFrameQueue);
+        boolean didDeliverRequests =
+                requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis) == 0
+                        && deliverClientPackets();
+        boolean hasMoreWork = hostTurn.runUntilIdle(didDeliverServerFrames || didDeliverRequests);
+        requestBatching.onTurnEnded(
+                didDeliverRequests && host.sentMessageCount > sentCountBefore,
+                host.pendingReplyCount() > replyCountBefore,
+                host.timeMillis);
         return hasMoreWork;
     }
 
     private boolean deliverServerFrames() {
         int deliveredCount = 0;
-        while (deliveredCount < options.packetsPerTurn() && !fromServers.isEmpty()) {
-            var frame = fromServers.remove();
-            var link = links.get(frame.source());
+        while (deliveredCount < options.packetsPerTurn() && !serverFrameQueue.isEmpty()) {
+            var frame = serverFrameQueue.remove();
+            var peerLink = linksByPeer.get(frame.source());
             try {
-                if (link != null) {
-                    deliveredCount += link.receive(frame.bytes(), acceptsFrom(link));
+                if (peerLink != null) {
+                    deliveredCount +=
+                            peerLink.receive(frame.bytes(), acceptsMessagesFrom(peerLink));
                 }
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
@@ -236,9 +246,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private boolean deliverClientPackets() {
         int deliveredCount = 0;
         for (;
-                deliveredCount < options.packetsPerTurn() && !fromClients.isEmpty();
+                deliveredCount < options.packetsPerTurn() && !clientFrameQueue.isEmpty();
                 deliveredCount++) {
-            var frame = fromClients.remove();
+            var frame = clientFrameQueue.remove();
             if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
                 counters.add(Count.MALFORMED);
             }
@@ -247,40 +257,40 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return deliveredCount > 0;
     }
 
-    private void reportOversized() {
-        long count = host.takeOversized();
-        if (count == 0) {
+    private void reportOversizedMessages() {
+        long oversizedCount = host.takeOversizedCount();
+        if (oversizedCount == 0) {
             return;
         }
         var message =
                 "cannot send a message that exceeds the limit of %d bytes"
-                        .formatted(Link.MAX_MESSAGE_BYTES);
+                        .formatted(ReliablePeerLink.MAX_MESSAGE_BYTES);
         if (!toleratesLoss) {
             throw new HostStoppedException(message + ", and the protocol does not tolerate loss");
         }
-        counters.add(Count.LOST, count);
+        counters.add(Count.LOST, oversizedCount);
         options.reports().accept(message);
     }
 
     /// Handles peers whose send queue is full. Drops queued messages if the protocol tolerates
     /// loss, and pauses this host otherwise.
     private void limitBacklogs() {
-        boolean wasPaused = paused;
-        paused = false;
-        for (var link : allLinks) {
+        boolean wasPaused = isPaused;
+        isPaused = false;
+        for (var peerLink : peerLinks) {
             if (toleratesLoss) {
-                long dropped = link.backlog().trim();
-                if (dropped > 0) {
-                    counters.add(Count.LOST, dropped);
+                long droppedCount = peerLink.backlog().dropOverflow();
+                if (droppedCount > 0) {
+                    counters.add(Count.LOST, droppedCount);
                 }
-            } else if (link.backlog().exceeds(1)) {
-                paused = true;
+            } else if (peerLink.backlog().exceedsLimit(1)) {
+                isPaused = true;
                 if (!wasPaused) {
                     counters.add(Count.PAUSES);
                     options.reports()
                             .accept(
                                     "paused: the queue for %s is full, and the protocol does not tolerate loss. Start that server to resume."
-                                            .formatted(link.peer().name));
+                                            .formatted(peerLink.peer().name));
                 }
             }
         }
@@ -289,50 +299,50 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Returns whether to accept messages from a peer. A host that is paused by a full send
     /// queue rejects them only if some queue exceeds twice its limit and the queue for this
     /// peer is not full.
-    private boolean acceptsFrom(Link senderLink) {
-        return !paused
-                || senderLink.backlog().exceeds(1)
-                || allLinks.stream().noneMatch(link -> link.backlog().exceeds(2));
+    private boolean acceptsMessagesFrom(ReliablePeerLink senderLink) {
+        return !isPaused
+                || senderLink.backlog().exceedsLimit(1)
+                || peerLinks.stream().noneMatch(peerLink -> peerLink.backlog().exceedsLimit(2));
     }
 
-    private void send() throws IOException {
+    private void journalAndSendOutput() throws IOException {
         var replies = host.takeReplies();
         replies.removeIf(
                 reply -> !transport.isAwaitedBy(reply.to())); // Asked again, it answers again.
         boolean hasOutput = !replies.isEmpty();
-        for (var link : allLinks) {
-            hasOutput |= link.wantsToSend();
+        for (var peerLink : peerLinks) {
+            hasOutput |= peerLink.hasFramesDue();
         }
         if (!hasOutput) {
-            if (host.log().size() > FLUSH_THRESHOLD_BYTES) {
-                write();
+            if (host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES) {
+                startJournalWrite();
             }
             return;
         }
-        write();
+        startJournalWrite();
         for (var reply : replies) {
             heldFrames.add(reply.to(), reply.message());
         }
         counters.add(Count.SENT_TO_CLIENTS, replies.size());
-        for (var link : allLinks) {
-            link.send(heldFrames::add);
+        for (var peerLink : peerLinks) {
+            peerLink.sendDueFrames(heldFrames::add);
         }
-        finishWriting();
+        finishWriteIfDone();
     }
 
     /// Starts writing all buffered records to the journal, with one fsync.
-    private void write() {
-        if (host.log().isEmpty()) {
+    private void startJournalWrite() {
+        if (host.journalBuffer().isEmpty()) {
             return;
         }
         writeStartNanos = System.nanoTime();
         if (!(journal instanceof NoJournal)) {
-            host.digests.append(host.log(), host.host);
+            host.digests.appendDigestRecords(host.journalBuffer(), host.host);
         }
-        var changes = host.log().take(host.sent);
-        counters.add(Count.JOURNAL_BYTES, changes.remaining());
+        var journalBytes = host.journalBuffer().takeFrame(host.sentMessageCount);
+        counters.add(Count.JOURNAL_BYTES, journalBytes.remaining());
         counters.add(Count.SYNCS);
-        var writeFuture = journal.write(changes);
+        var writeFuture = journal.write(journalBytes);
         pendingWrite = writeFuture;
         if (!writeFuture.isDone()) {
             var _ = writeFuture.whenComplete((_, _) -> transport.wake());
@@ -341,23 +351,23 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Does nothing while a journal write is in progress. Otherwise sends the frames that were
     /// waiting for that write, and starts writing the pending snapshot, if any.
-    private void finishWriting() throws IOException {
+    private void finishWriteIfDone() throws IOException {
         var writeFuture = pendingWrite;
         if (writeFuture != null) {
             if (!writeFuture.isDone()) {
                 return;
             }
-            awaitWriting();
+            awaitJournalWrite();
         }
-        heldFrames.release(transport);
-        if (snapshot != null) {
-            journal.snapshot(snapshot);
-            snapshot = null;
+        heldFrames.sendAll(transport);
+        if (pendingSnapshot != null) {
+            journal.snapshot(pendingSnapshot);
+            pendingSnapshot = null;
             counters.add(Count.SNAPSHOTS);
         }
     }
 
-    private void awaitWriting() throws IOException {
+    private void awaitJournalWrite() throws IOException {
         if (pendingWrite != null) {
             try {
                 var _ = pendingWrite.join();
@@ -370,15 +380,15 @@ public final class HostLoop implements Transport.Listener, Closeable {
     }
 
     /// Writes all buffered records to the journal, and blocks until they are durable.
-    private void writeAll() throws IOException {
-        awaitWriting();
-        write();
-        awaitWriting();
+    private void flushJournal() throws IOException {
+        awaitJournalWrite();
+        startJournalWrite();
+        awaitJournalWrite();
     }
 
     /// Returns the host, for inspection between turns.
     public Host host() {
-        return host.host instanceof SessionHost wrapper ? wrapper.inner() : host.host;
+        return host.host instanceof SessionHost sessionHost ? sessionHost.innerHost() : host.host;
     }
 
     /// Reports the host's steps, and the delivery numbers of client packets, to a listener.
@@ -388,13 +398,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Returns the host's monotonic time in milliseconds.
     public long time() {
-        return host.time;
+        return host.timeMillis;
     }
 
     /// Returns true if peers have persisted and acknowledged every queued message.
     public boolean isAcknowledged() {
-        for (var link : allLinks) {
-            if (!link.peer().outbox.isEmpty()) {
+        for (var peerLink : peerLinks) {
+            if (!peerLink.peer().outbox.isEmpty()) {
                 return false;
             }
         }
@@ -404,17 +414,17 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Durably switches to a new incarnation of a peer.
     ///
     /// @throws IOException if there is no such peer
-    void fence(HostName peer, long incarnation) throws IOException {
-        var link = links.get(peer);
-        if (link == null) {
+    void fencePeer(HostName peer, long incarnation) throws IOException {
+        var peerLink = linksByPeer.get(peer);
+        if (peerLink == null) {
             throw new IOException(peer + " is not a peer");
         }
         try {
             // A pending snapshot must start before anything newer is written.
-            awaitWriting();
-            finishWriting();
-            link.fence(incarnation);
-            writeAll();
+            awaitJournalWrite();
+            finishWriteIfDone();
+            peerLink.switchToIncarnation(incarnation);
+            flushJournal();
         } catch (IOException e) {
             fatalError =
                     new HostStoppedException("the journal cannot be written: " + e.getMessage(), e);
@@ -422,19 +432,19 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    List<Link> links() {
-        return allLinks;
+    List<ReliablePeerLink> peerLinks() {
+        return peerLinks;
     }
 
     long incarnation() {
         return journal.incarnation();
     }
 
-    DurableHost durable() {
+    DurableHost durableHost() {
         return host;
     }
 
-    boolean isWriting() {
+    boolean isWritingJournal() {
         return pendingWrite != null;
     }
 
@@ -443,7 +453,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     public void close() throws IOException {
         try (journal) {
             if (fatalError == null) {
-                writeAll();
+                flushJournal();
                 journal.snapshot(Snapshots.capture(host, options.reports()));
             }
         }

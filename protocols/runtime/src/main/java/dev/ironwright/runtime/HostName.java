@@ -8,12 +8,12 @@ import java.util.Comparator;
 /// @param index the zero-based index within the role
 public record HostName(String role, int index) implements Comparable<HostName> {
 
-    private static final Comparator<HostName> ORDER =
+    private static final Comparator<HostName> ROLE_THEN_INDEX_ORDER =
             Comparator.comparing(HostName::role).thenComparingInt(HostName::index);
 
     @Override
-    public int compareTo(HostName other) {
-        return ORDER.compare(this, other);
+    public int compareTo(HostName otherName) {
+        return ROLE_THEN_INDEX_ORDER.compare(this, otherName);
     }
 
     @Override

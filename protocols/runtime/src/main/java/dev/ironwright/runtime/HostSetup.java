@@ -1,8 +1,8 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.Snapshots;
-import dev.ironwright.runtime.internal.host.StoredTypes;
-import dev.ironwright.runtime.internal.host.Upgrade;
+import dev.ironwright.runtime.internal.host.StoredTypeLayouts;
+import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
 import java.io.IOException;
@@ -21,7 +21,7 @@ public record HostSetup(
         HostCode code, HostName self, List<HostName> hosts, Map<String, String> parameters) {
 
     /// The version of the journal and snapshot formats. See `JournalRecordType`.
-    private static final String FORMAT = "1";
+    private static final String STORAGE_FORMAT_VERSION = "1";
 
     /// @throws IllegalArgumentException if `hosts` lacks `self` or contains duplicates
     public HostSetup {
@@ -43,11 +43,11 @@ public record HostSetup(
     }
 
     /// For internal use; this member is not public API.
-    public Host restore(byte[] state) throws IOException {
-        return Snapshots.withLargeStack(() ->
+    public Host restore(byte[] encodedState) throws IOException {
+        return Snapshots.callWithLargeStack(() ->
                 code.expiresSessions()
-                        ? SessionHost.restore(this, state)
-                        : code.restoreSnapshot(self, hosts, parameters, state));
+                        ? SessionHost.restore(this, encodedState)
+                        : code.restoreSnapshot(self, hosts, parameters, encodedState));
     }
 
     /// Returns a mutable copy of the parameters, including defaults.
@@ -58,22 +58,25 @@ public record HostSetup(
         return mergedParameters;
     }
 
-    /// Returns [#identity()] with the name of the cluster.
-    Map<String, String> identity(String cluster) {
-        var identity = identity();
-        identity.put("cluster", cluster);
-        return identity;
+    /// Returns [#identityInCluster()] with the name of the cluster.
+    Map<String, String> identityInCluster(String clusterName) {
+        var identityProperties = identity();
+        identityProperties.put("cluster", clusterName);
+        return identityProperties;
     }
 
     /// Returns the properties of a data directory: its owner, code, parameters and stored types.
     public Map<String, String> identity() {
-        var identity = new TreeMap<>(StoredTypes.of(start()));
-        allParameters().forEach((name, value) -> identity.put(Upgrade.PARAMETER + name, value));
-        identity.put(Upgrade.CODE, code.codeDigest());
-        identity.put("format", FORMAT);
-        identity.put("protocol", code.protocol());
-        identity.put("host", self.toString());
-        identity.put("servers", String.join(" ", hosts.stream().map(HostName::toString).toList()));
-        return identity;
+        var identityProperties = new TreeMap<>(StoredTypeLayouts.of(start()));
+        allParameters()
+                .forEach((name, value) ->
+                        identityProperties.put(UpgradeCheck.PARAMETER_KEY_PREFIX + name, value));
+        identityProperties.put(UpgradeCheck.CODE_DIGEST_KEY, code.codeDigest());
+        identityProperties.put("format", STORAGE_FORMAT_VERSION);
+        identityProperties.put("protocol", code.protocol());
+        identityProperties.put("host", self.toString());
+        identityProperties.put(
+                "servers", String.join(" ", hosts.stream().map(HostName::toString).toList()));
+        return identityProperties;
     }
 }

@@ -22,27 +22,33 @@ public final class JournalCheck {
     /// state.
     ///
     /// @throws IOException if the journal cannot be read
-    public static boolean isWhole(HostLoop crashed, HostSetup setup, Opening journal)
+    public static boolean isWhole(HostLoop crashedLoop, HostSetup setup, Opening journalOpener)
             throws IOException {
-        var crashedHost = crashed.durable();
-        var state = crashedHost.state().get();
-        var writtenChanges = crashedHost.log().lastTaken();
-        if (replaysTo(state, setup, journal, List.of())) {
+        var crashedHost = crashedLoop.durableHost();
+        var expectedState = crashedHost.captureSnapshot().get();
+        var writtenChanges = crashedHost.journalBuffer().lastTakenFrame();
+        if (replayReproduces(expectedState, setup, journalOpener, List.of())) {
             return true;
         }
-        var unwrittenChanges = crashedHost.log().take(crashedHost.sent);
-        return replaysTo(state, setup, journal, List.of(unwrittenChanges))
-                || (crashed.isWriting()
-                        && replaysTo(
-                                state, setup, journal, List.of(writtenChanges, unwrittenChanges)));
+        var unwrittenChanges = crashedHost.journalBuffer().takeFrame(crashedHost.sentMessageCount);
+        return replayReproduces(expectedState, setup, journalOpener, List.of(unwrittenChanges))
+                || (crashedLoop.isWritingJournal()
+                        && replayReproduces(
+                                expectedState,
+                                setup,
+                                journalOpener,
+                                List.of(writtenChanges, unwrittenChanges)));
     }
 
-    private static boolean replaysTo(
-            byte[] state, HostSetup setup, Opening journal, List<ByteBuffer> missingChanges)
+    private static boolean replayReproduces(
+            byte[] expectedState,
+            HostSetup setup,
+            Opening journalOpener,
+            List<ByteBuffer> missingChanges)
             throws IOException {
         var host = new DurableHost(setup);
-        var replay = host.replay();
-        journal.open().replay(replay);
+        var replay = host.journalReplayer();
+        journalOpener.open().replay(replay);
         try {
             for (var changes : missingChanges) {
                 replay.changes(changes.duplicate());
@@ -50,6 +56,6 @@ public final class JournalCheck {
         } catch (IOException | RuntimeException _) {
             return false; // These do not go on from where the journal ends.
         }
-        return Arrays.equals(state, host.state().get());
+        return Arrays.equals(expectedState, host.captureSnapshot().get());
     }
 }

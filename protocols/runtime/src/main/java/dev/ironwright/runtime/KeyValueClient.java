@@ -19,7 +19,7 @@ import java.util.function.Function;
 /// ```
 public final class KeyValueClient {
 
-    private static final int MARKER = 0xFF;
+    private static final int BINARY_REQUEST_MARKER = 0xFF;
 
     private final Client client;
 
@@ -30,43 +30,45 @@ public final class KeyValueClient {
 
     /// Returns the key's value, or empty if the key is absent.
     public CompletableFuture<Optional<byte[]>> get(byte[] key) {
-        return send(
-                new byte[] {(byte) MARKER, 'G'},
+        return sendRequest(
+                new byte[] {(byte) BINARY_REQUEST_MARKER, 'G'},
                 key,
                 reply ->
-                        existed(reply)
+                        keyExisted(reply)
                                 ? Optional.of(Arrays.copyOfRange(reply, 1, reply.length))
                                 : Optional.empty());
     }
 
     /// Stores a value, which may be empty, and returns whether the key existed.
     public CompletableFuture<Boolean> set(byte[] key, byte[] value) {
-        var head = new ByteWriter(key.length + 3).put(MARKER).put('S');
-        for (byte next : key) {
-            switch (next) {
-                case '%' -> head.put('%').put('2').put('5');
-                case '=' -> head.put('%').put('3').put('D');
-                default -> head.put(next);
+        var requestPrefix = new ByteWriter(key.length + 3).put(BINARY_REQUEST_MARKER).put('S');
+        for (byte keyByte : key) {
+            switch (keyByte) {
+                case '%' -> requestPrefix.put('%').put('2').put('5');
+                case '=' -> requestPrefix.put('%').put('3').put('D');
+                default -> requestPrefix.put(keyByte);
             }
         }
-        return send(head.put('=').finish(), value, KeyValueClient::existed);
+        return sendRequest(requestPrefix.put('=').finish(), value, KeyValueClient::keyExisted);
     }
 
     /// Removes a key and returns whether it existed.
     public CompletableFuture<Boolean> delete(byte[] key) {
-        return send(new byte[] {(byte) MARKER, 'D'}, key, KeyValueClient::existed);
+        return sendRequest(
+                new byte[] {(byte) BINARY_REQUEST_MARKER, 'D'}, key, KeyValueClient::keyExisted);
     }
 
-    private <T> CompletableFuture<T> send(byte[] head, byte[] tail, Function<byte[], T> decoder) {
-        var request = Arrays.copyOf(head, head.length + tail.length);
-        System.arraycopy(tail, 0, request, head.length, tail.length);
+    private <T> CompletableFuture<T> sendRequest(
+            byte[] requestPrefix, byte[] requestSuffix, Function<byte[], T> replyDecoder) {
+        var request = Arrays.copyOf(requestPrefix, requestPrefix.length + requestSuffix.length);
+        System.arraycopy(requestSuffix, 0, request, requestPrefix.length, requestSuffix.length);
         var reply = client.ask(request);
-        var result = reply.thenApply(decoder);
-        var _ = result.whenComplete((_, _) -> reply.cancel(false));
-        return result;
+        var decodedReply = reply.thenApply(replyDecoder);
+        var _ = decodedReply.whenComplete((_, _) -> reply.cancel(false));
+        return decodedReply;
     }
 
-    private static boolean existed(byte[] reply) {
+    private static boolean keyExisted(byte[] reply) {
         if (reply.length == 0 || (reply[0] != '+' && reply[0] != '-')) {
             throw new IllegalStateException(
                     "the service rejected the request: "

@@ -29,13 +29,14 @@ public record LoopOptions(
     }
 
     /// Returns a copy with the given capacity for each peer's queue.
-    public LoopOptions withBytesPerPeer(long bytes) {
-        return new LoopOptions(packetsPerTurn, clientPackets, bytes, admitted, reports);
+    public LoopOptions withBytesPerPeer(long queueCapacityBytes) {
+        return new LoopOptions(
+                packetsPerTurn, clientPackets, queueCapacityBytes, admitted, reports);
     }
 
     /// Returns the defaults: 256 packets per turn, 10,000 queued client packets and 64 MiB per
     /// peer.
-    public static LoopOptions defaults(Consumer<String> reports) {
-        return new LoopOptions(256, 10_000, 64L << 20, Set.of(), reports);
+    public static LoopOptions defaults(Consumer<String> warningSink) {
+        return new LoopOptions(256, 10_000, 64L << 20, Set.of(), warningSink);
     }
 }

@@ -16,36 +16,37 @@ import java.util.regex.Pattern;
 public final class NumberedSession implements ClientSession {
 
     /// A server that answered none of this many recent requests is presumed to be down.
-    private static final int RECENT_REQUESTS = 3;
+    private static final int LIVENESS_WINDOW_REQUESTS = 3;
 
     /// The marker bit and the reply that the language's `SessionTable` defines.
-    private static final long EVICTABLE = 1L << 56;
+    private static final long EVICTABLE_BIT = 1L << 56;
 
-    private static final Pattern EVICTED = Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
+    private static final Pattern EVICTION_REPLY =
+            Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
 
     private final List<HostName> servers;
     private final Wording codec;
 
     /// The number of timeouts of each server since it last responded as the preferred one.
-    private final Map<HostName, Integer> timeoutCounts = new HashMap<>();
+    private final Map<HostName, Integer> timeoutCountsByServer = new HashMap<>();
 
     /// The last request that each server answered.
-    private final Map<HostName, Long> lastAnswered = new HashMap<>();
+    private final Map<HostName, Long> lastRespondedRequests = new HashMap<>();
 
     private HostName preferredServer;
 
-    /// The number of the last request, starting at 1. Messages carry it plus `offset`.
-    private long number;
+    /// The number of the last request, starting at 1. Messages carry it plus `requestNumberOffset`.
+    private long lastRequestNumber;
 
-    private long offset;
-    private byte[] message = {};
-    private boolean awaitingResponse;
+    private long requestNumberOffset;
+    private byte[] pendingMessage = {};
+    private boolean isAwaitingResponse;
     private boolean isBroadcasting;
     private boolean isEvictable;
 
     /// The last request that another server answered before the preferred one; 0 once the
     /// preferred server has answered it too, and -1 initially.
-    private long lastOvertakenRequest = -1;
+    private long lastRequestWonByOther = -1;
 
     private boolean repliesAreDuplicated;
 
@@ -55,7 +56,7 @@ public final class NumberedSession implements ClientSession {
         /// Encodes a request.
         ///
         /// @throws IllegalArgumentException if the protocol cannot represent it
-        byte[] request(long number, byte[] content);
+        byte[] request(long requestNumber, byte[] payload);
 
         /// Decodes a response, or returns empty for any other message.
         Optional<Answer> answer(byte[] message);
@@ -76,23 +77,28 @@ public final class NumberedSession implements ClientSession {
     }
 
     @Override
-    public void startAfter(long first) {
-        offset = Math.max(offset, isEvictable ? EVICTABLE | first : first);
+    public void startAfter(long minRequestNumber) {
+        requestNumberOffset =
+                Math.max(
+                        requestNumberOffset,
+                        isEvictable ? EVICTABLE_BIT | minRequestNumber : minRequestNumber);
     }
 
     /// Marks the requests as those of a client that understands the reply for an evicted session.
     void allowEviction() {
         isEvictable = true;
-        offset = EVICTABLE;
+        requestNumberOffset = EVICTABLE_BIT;
     }
 
-    private void checkEviction(HostName server, Answer answer) {
-        var content = answer.content();
-        if (content.length > 0 && content[0] == '!') {
-            var notice = EVICTED.matcher(new String(content, StandardCharsets.ISO_8859_1));
-            if (notice.matches() && Long.parseLong(notice.group(1)) == answer.number()) {
+    private void checkEviction(HostName server, Answer response) {
+        var payload = response.content();
+        if (payload.length > 0 && payload[0] == '!') {
+            var evictionMatcher =
+                    EVICTION_REPLY.matcher(new String(payload, StandardCharsets.ISO_8859_1));
+            if (evictionMatcher.matches()
+                    && Long.parseLong(evictionMatcher.group(1)) == response.number()) {
                 throw new SessionExpiredException(
-                        server, Long.parseLong(notice.group(2)) - EVICTABLE);
+                        server, Long.parseLong(evictionMatcher.group(2)) - EVICTABLE_BIT);
             }
         }
     }
@@ -110,55 +116,58 @@ public final class NumberedSession implements ClientSession {
         }
     }
 
-    private byte[] encode(long requestNumber, byte[] request) {
+    private byte[] encodeRequest(long requestNumber, byte[] request) {
         try {
-            return codec.request(offset + requestNumber, request);
+            return codec.request(requestNumberOffset + requestNumber, request);
         } catch (ArithmeticException e) {
-            if (offset == 0) {
+            if (requestNumberOffset == 0) {
                 throw e;
             }
-            offset = 0; // The protocol has short numbers.
+            requestNumberOffset = 0; // The protocol has short numbers.
             return codec.request(requestNumber, request);
         }
     }
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
-        if (awaitingResponse) {
+        if (isAwaitingResponse) {
             throw new IllegalStateException(
                     "a session allows one request at a time; wait for the response to request "
-                            + number);
+                            + lastRequestNumber);
         }
-        message = encode(number + 1, request);
-        number++;
-        awaitingResponse = true;
+        pendingMessage = encodeRequest(lastRequestNumber + 1, request);
+        lastRequestNumber++;
+        isAwaitingResponse = true;
         updatePreferredServer();
         isBroadcasting = false;
-        return List.of(new Host.Sent(preferredServer, message));
+        return List.of(new Host.Sent(preferredServer, pendingMessage));
     }
 
     private void updatePreferredServer() {
         if (isBroadcasting) {
             servers.stream()
                     .filter(server ->
-                            lastAnswered.getOrDefault(server, -1L - RECENT_REQUESTS)
-                                    >= number - RECENT_REQUESTS)
-                    .min(Comparator.comparing(server -> timeoutCounts.getOrDefault(server, 0)))
+                            lastRespondedRequests.getOrDefault(
+                                            server, -1L - LIVENESS_WINDOW_REQUESTS)
+                                    >= lastRequestNumber - LIVENESS_WINDOW_REQUESTS)
+                    .min(
+                            Comparator.comparing(
+                                    server -> timeoutCountsByServer.getOrDefault(server, 0)))
                     .ifPresent(server -> preferredServer = server);
         }
     }
 
     @Override
     public List<Host.Sent> askAgain() {
-        if (!awaitingResponse) {
+        if (!isAwaitingResponse) {
             return List.of();
         }
         if (!isBroadcasting) {
-            timeoutCounts.merge(preferredServer, 1, Integer::sum);
+            timeoutCountsByServer.merge(preferredServer, 1, Integer::sum);
         }
         isBroadcasting = true;
         var messages = new ArrayList<Host.Sent>();
-        servers.forEach(server -> messages.add(new Host.Sent(server, message)));
+        servers.forEach(server -> messages.add(new Host.Sent(server, pendingMessage)));
         return messages;
     }
 
@@ -175,32 +184,37 @@ public final class NumberedSession implements ClientSession {
     /// Returns the preferred server, unless the last request had to be retried.
     @Override
     public Optional<HostName> leader() {
-        return number == 0 || isBroadcasting ? Optional.empty() : Optional.of(preferredServer);
+        return lastRequestNumber == 0 || isBroadcasting
+                ? Optional.empty()
+                : Optional.of(preferredServer);
     }
 
     @Override
-    public Heard hear(HostName source, byte[] receivedBytes) {
-        var decodedAnswer = codec.answer(receivedBytes);
-        decodedAnswer.ifPresent(
-                each -> lastAnswered.merge(source, each.number() - offset, Math::max));
-        if (source.equals(preferredServer)
-                && decodedAnswer.isPresent()
-                && decodedAnswer.get().number() - offset == lastOvertakenRequest) {
-            lastOvertakenRequest = 0;
+    public Heard hear(HostName sender, byte[] receivedBytes) {
+        var decodedResponse = codec.answer(receivedBytes);
+        decodedResponse.ifPresent(candidateResponse ->
+                lastRespondedRequests.merge(
+                        sender, candidateResponse.number() - requestNumberOffset, Math::max));
+        if (sender.equals(preferredServer)
+                && decodedResponse.isPresent()
+                && decodedResponse.get().number() - requestNumberOffset == lastRequestWonByOther) {
+            lastRequestWonByOther = 0;
         }
-        var answer = decodedAnswer.filter(each -> each.number() - offset == number);
-        if (!awaitingResponse || answer.isEmpty()) {
+        var response =
+                decodedResponse.filter(candidateResponse ->
+                        candidateResponse.number() - requestNumberOffset == lastRequestNumber);
+        if (!isAwaitingResponse || response.isEmpty()) {
             return new Heard(Optional.empty(), List.of());
         }
-        checkEviction(source, answer.get());
-        awaitingResponse = false;
-        if (!source.equals(preferredServer)) {
-            repliesAreDuplicated = lastOvertakenRequest == 0 && !isBroadcasting;
-            lastOvertakenRequest = number;
+        checkEviction(sender, response.get());
+        isAwaitingResponse = false;
+        if (!sender.equals(preferredServer)) {
+            repliesAreDuplicated = lastRequestWonByOther == 0 && !isBroadcasting;
+            lastRequestWonByOther = lastRequestNumber;
         }
         if (!isBroadcasting) {
-            timeoutCounts.remove(preferredServer);
+            timeoutCountsByServer.remove(preferredServer);
         }
-        return new Heard(answer.map(Answer::content), List.of());
+        return new Heard(response.map(Answer::content), List.of());
     }
 }

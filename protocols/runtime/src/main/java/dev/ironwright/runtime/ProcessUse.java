@@ -15,9 +15,9 @@ import java.util.OptionalLong;
 /// Measures the CPU time and memory usage of this process.
 public final class ProcessUse {
 
-    private static final Path STATUS = Path.of("/proc/self/status");
-    private static final String RESIDENT = "VmRSS:";
-    private static final int KILO = 1024;
+    private static final Path PROC_STATUS_FILE = Path.of("/proc/self/status");
+    private static final String RESIDENT_SIZE_PREFIX = "VmRSS:";
+    private static final int BYTES_PER_KIB = 1024;
 
     private ProcessUse() {}
 
@@ -25,25 +25,26 @@ public final class ProcessUse {
     public static Map<String, Object> now() {
         var usage = new LinkedHashMap<String, Object>();
         usage.put("id", ProcessHandle.current().pid());
-        usage.put("processorMicros", processorMicros());
-        usage.put("heapBytes", heap().getUsed());
-        usage.put("heapBytesAfterCollection", heapAfterCollection());
+        usage.put("processorMicros", cpuTimeMicros());
+        usage.put("heapBytes", heapUsage().getUsed());
+        usage.put("heapBytesAfterCollection", heapBytesAfterGc());
         residentBytes().ifPresent(bytes -> usage.put("residentBytes", bytes));
         return usage;
     }
 
-    private static long processorMicros() {
-        var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        return system.getProcessCpuTime() / 1000;
+    private static long cpuTimeMicros() {
+        var operatingSystemBean =
+                (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        return operatingSystemBean.getProcessCpuTime() / 1000;
     }
 
-    private static MemoryUsage heap() {
+    private static MemoryUsage heapUsage() {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
     }
 
-    private static long heapAfterCollection() {
+    private static long heapBytesAfterGc() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .map(pool -> pool.getCollectionUsage())
+                .map(memoryPool -> memoryPool.getCollectionUsage())
                 .filter(Objects::nonNull)
                 .mapToLong(MemoryUsage::getUsed)
                 .sum();
@@ -51,12 +52,12 @@ public final class ProcessUse {
 
     /// Returns the resident set size, which is available only on Linux.
     private static OptionalLong residentBytes() {
-        if (!Files.isReadable(STATUS)) {
+        if (!Files.isReadable(PROC_STATUS_FILE)) {
             return OptionalLong.empty();
         }
-        try (var lines = Files.lines(STATUS)) {
-            return lines.filter(line -> line.startsWith(RESIDENT))
-                    .mapToLong(line -> KILO * Long.parseLong(line.replaceAll("\\D", "")))
+        try (var lines = Files.lines(PROC_STATUS_FILE)) {
+            return lines.filter(line -> line.startsWith(RESIDENT_SIZE_PREFIX))
+                    .mapToLong(line -> BYTES_PER_KIB * Long.parseLong(line.replaceAll("\\D", "")))
                     .findFirst();
         } catch (IOException e) {
             return OptionalLong.empty();

@@ -17,7 +17,7 @@ public interface ReplicaView {
 
     /// Computes the state with which this new host can replace one that lost its disk.
     ///
-    /// @param survivors the other servers, all at the same moment
+    /// @param survivorViews the other servers, all at the same moment
     /// @return a [Host#state], or empty if the survivors may lack acknowledged writes
-    Optional<byte[]> rebuild(Map<HostName, ReplicaView> survivors);
+    Optional<byte[]> rebuild(Map<HostName, ReplicaView> survivorViews);
 }

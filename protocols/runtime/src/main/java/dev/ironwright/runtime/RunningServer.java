@@ -31,95 +31,105 @@ public final class RunningServer implements AutoCloseable {
     private static final int STATUS_TIMEOUT_SECONDS = 2;
 
     private final TcpTransport transport;
-    private final HostLoop loop;
+    private final HostLoop hostLoop;
     private final ServerStatus status;
-    private final Optional<StepLog> log;
-    private final Optional<StatusPage> page;
-    private final Optional<RedisListener> redis;
-    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final Optional<StepLog> stepLog;
+    private final Optional<StatusPage> statusPage;
+    private final Optional<RedisListener> redisListener;
+    private final CompletableFuture<Throwable> fatalErrorFuture = new CompletableFuture<>();
 
     private RunningServer(
-            HostSetup setup, ClusterConfiguration configuration, Resources resources, HostLoop loop)
+            HostSetup setup,
+            ClusterConfiguration configuration,
+            StartupResources resources,
+            HostLoop hostLoop)
             throws IOException {
         transport = resources.transport;
-        this.loop = loop;
-        status = new ServerStatus(setup, configuration, transport, loop, resources.counters);
-        log = openLog(setup, configuration);
-        page = openPage(setup, configuration);
+        this.hostLoop = hostLoop;
+        status = new ServerStatus(setup, configuration, transport, hostLoop, resources.counters);
+        stepLog = openStepLog(setup, configuration);
+        statusPage = openStatusPage(setup, configuration);
         try {
-            redis =
+            redisListener =
                     configuration.redis().isPresent()
                             ? Optional.of(
                                     RedisListener.open(setup.code(), setup.self(), configuration))
                             : Optional.empty();
         } catch (IOException e) {
-            page.ifPresent(StatusPage::close);
-            log.ifPresent(StepLog::close);
+            statusPage.ifPresent(StatusPage::close);
+            stepLog.ifPresent(StepLog::close);
             throw e;
         }
-        var admin =
+        var adminService =
                 new AdminService(
                         configuration,
                         transport,
-                        loop,
+                        hostLoop,
                         status,
                         resources.counters,
-                        resources.reports);
-        transport.administer(admin);
+                        resources.warningSink);
+        transport.attachAdminService(adminService);
         transport.start(
-                configuration, new TcpTransport.Runner(loop, admin::turn, failure::complete));
+                configuration,
+                new TcpTransport.Runner(
+                        hostLoop, adminService::runHostUnlessPaused, fatalErrorFuture::complete));
     }
 
     /// The resources that are created before the server starts.
-    private record Resources(TcpTransport transport, Counters counters, Consumer<String> reports) {}
+    private record StartupResources(
+            TcpTransport transport, Counters counters, Consumer<String> warningSink) {}
 
     /// Recovers a server from its data directory, if any, and starts it on its configured
     /// address.
     ///
-    /// @param reports receives warnings, one line each
+    /// @param warningSink receives warnings, one line each
     /// @throws IOException if the address, data directory or certificates cannot be used
     /// @throws IllegalArgumentException if a parameter is out of range
     public static RunningServer start(
-            HostCode code,
-            HostName self,
+            HostCode hostCode,
+            HostName serverName,
             ClusterConfiguration configuration,
-            Consumer<String> reports)
+            Consumer<String> warningSink)
             throws IOException {
-        var transport = TcpTransport.listen(self, configuration);
-        return start(code, self, configuration, transport, reports);
+        var transport = TcpTransport.listen(serverName, configuration);
+        return start(hostCode, serverName, configuration, transport, warningSink);
     }
 
     /// Starts a server on a transport that is already bound. The server takes ownership of
     /// it.
     static RunningServer start(
-            HostCode code,
-            HostName self,
+            HostCode hostCode,
+            HostName serverName,
             ClusterConfiguration configuration,
             TcpTransport transport,
-            Consumer<String> reports)
+            Consumer<String> warningSink)
             throws IOException {
         Journal journal = NoJournal.begin();
         long startNanos = System.nanoTime();
         var startupDescription = "started without a data directory";
         try {
             var setup =
-                    new HostSetup(code, self, configuration.servers(), configuration.parameters());
+                    new HostSetup(
+                            hostCode,
+                            serverName,
+                            configuration.servers(),
+                            configuration.parameters());
             if (configuration.data().isPresent()) {
-                var folder = configuration.data().get().resolve(self.toString());
+                var folder = configuration.data().get().resolve(serverName.toString());
                 startupDescription =
                         (DiskJournal.exists(folder) ? "recovered from " : "initialized ") + folder;
-                journal = DiskJournal.open(folder, setup.identity(configuration.name()));
+                journal = DiskJournal.open(folder, setup.identityInCluster(configuration.name()));
             }
-            var resources = new Resources(transport, new Counters(), reports);
-            var options = LoopOptions.defaults(reports);
-            var loop = HostLoop.open(setup, options, journal, transport, resources.counters);
+            var resources = new StartupResources(transport, new Counters(), warningSink);
+            var options = LoopOptions.defaults(warningSink);
+            var hostLoop = HostLoop.open(setup, options, journal, transport, resources.counters);
             ServerLog.info(
-                    reports,
+                    warningSink,
                     "%s in %s ms"
                             .formatted(
                                     startupDescription,
                                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
-            return new RunningServer(setup, configuration, resources, loop);
+            return new RunningServer(setup, configuration, resources, hostLoop);
         } catch (IOException | RuntimeException e) {
             transport.close();
             journal.close();
@@ -129,15 +139,15 @@ public final class RunningServer implements AutoCloseable {
 
     /// Opens the log of executed steps, if one is configured. Must be called after recovery,
     /// so that steps replayed from the journal are not logged twice.
-    private Optional<StepLog> openLog(HostSetup setup, ClusterConfiguration configuration)
+    private Optional<StepLog> openStepLog(HostSetup setup, ClusterConfiguration configuration)
             throws IOException {
         if (configuration.log().isEmpty()) {
             return Optional.empty();
         }
         var folder = configuration.log().get();
-        var stepLog = StepLog.open(folder, setup.code().protocol(), setup.self());
+        var openedLog = StepLog.open(folder, setup.code().protocol(), setup.self());
         try {
-            loop.watch(stepLog);
+            hostLoop.watch(openedLog);
         } catch (UncheckedIOException e) {
             throw new IOException(
                     e.getMessage()
@@ -145,17 +155,17 @@ public final class RunningServer implements AutoCloseable {
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     e);
         }
-        return Optional.of(stepLog);
+        return Optional.of(openedLog);
     }
 
-    private Optional<StatusPage> openPage(HostSetup setup, ClusterConfiguration configuration)
+    private Optional<StatusPage> openStatusPage(HostSetup setup, ClusterConfiguration configuration)
             throws IOException {
         if (configuration.status().isEmpty()) {
             return Optional.empty();
         }
         var title = "%s of %s".formatted(setup.self(), setup.code().protocol());
         return Optional.of(
-                StatusPage.open(configuration.statusPort(setup.self()), title, this::status));
+                StatusPage.open(configuration.statusPort(setup.self()), title, this::statusFields));
     }
 
     /// Returns the address on which the server listens.
@@ -165,17 +175,20 @@ public final class RunningServer implements AutoCloseable {
 
     /// Returns the port of the status page, if one is configured.
     public Optional<Integer> statusPort() {
-        return page.map(StatusPage::port);
+        return statusPage.map(StatusPage::port);
     }
 
     /// Returns a future that completes with the cause if the server stops on a fatal error.
     public CompletableFuture<Throwable> failure() {
-        return failure;
+        return fatalErrorFuture;
     }
 
     /// Returns the contents of `/status.json`.
-    Map<String, Object> status() throws ExecutionException, InterruptedException, TimeoutException {
-        return transport.submit(status::current).get(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    Map<String, Object> statusFields()
+            throws ExecutionException, InterruptedException, TimeoutException {
+        return transport
+                .submit(status::currentStatus)
+                .get(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /// Stops the server, writes a final snapshot and releases its resources.
@@ -183,14 +196,14 @@ public final class RunningServer implements AutoCloseable {
     /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
-        redis.ifPresent(RedisListener::close);
-        page.ifPresent(StatusPage::close);
+        redisListener.ifPresent(RedisListener::close);
+        statusPage.ifPresent(StatusPage::close);
         try {
             transport.stop();
-            loop.close();
+            hostLoop.close();
         } finally {
             transport.close();
-            log.ifPresent(StepLog::close);
+            stepLog.ifPresent(StepLog::close);
         }
     }
 }

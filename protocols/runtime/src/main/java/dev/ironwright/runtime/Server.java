@@ -25,16 +25,16 @@ public final class Server {
     private static final int EXIT_FAILURE = 1;
 
     /// The option that makes a child server exit when its standard input closes.
-    static final String ENDS_WITH_INPUT = "--ends-with-input";
+    static final String EXIT_ON_EOF_OPTION = "--ends-with-input";
 
     private static final String USAGE = "--host NAME --config FILE";
 
-    private final HostCode code;
+    private final HostCode hostCode;
     private final PrintStream out;
     private final PrintStream err;
 
-    private Server(HostCode code) {
-        this.code = code;
+    private Server(HostCode hostCode) {
+        this.hostCode = hostCode;
         out = System.out;
         err = System.err;
     }
@@ -47,9 +47,9 @@ public final class Server {
             System.err.println("usage: CODE_CLASS " + USAGE);
             System.exit(EXIT_BAD_INPUT);
         }
-        HostCode code;
+        HostCode hostCode;
         try {
-            code =
+            hostCode =
                     Class.forName(args[0])
                             .asSubclass(HostCode.class)
                             .getDeclaredConstructor()
@@ -60,14 +60,14 @@ public final class Server {
             System.exit(EXIT_BAD_INPUT);
             return;
         }
-        main(code, Arrays.copyOfRange(args, 1, args.length));
+        main(hostCode, Arrays.copyOfRange(args, 1, args.length));
     }
 
     /// Runs a server until it is terminated, or runs a cluster command. Then exits the JVM.
     ///
     /// @param args the options `--host` and `--config`, or one of the [ClusterCommands]
-    public static void main(HostCode code, String[] args) {
-        System.exit(new Server(code).run(List.of(args)));
+    public static void main(HostCode hostCode, String[] args) {
+        System.exit(new Server(hostCode).run(List.of(args)));
     }
 
     private int run(List<String> args) {
@@ -84,7 +84,7 @@ public final class Server {
 
     private int runCommand(List<String> args) {
         try {
-            return ClusterCommands.run(code, args, out) ? 0 : EXIT_FAILURE;
+            return ClusterCommands.run(hostCode, args, out) ? 0 : EXIT_FAILURE;
         } catch (BadConfigurationException | IllegalArgumentException e) {
             err.println(e.getMessage());
             return EXIT_BAD_INPUT;
@@ -96,13 +96,13 @@ public final class Server {
 
     private int runServer(List<String> args) {
         try {
-            var options = options(args);
-            if (options.endsWithInput) {
+            var options = parseOptions(args);
+            if (options.exitsOnStdinClose) {
                 Thread.ofPlatform().daemon().name("input").start(Server::exitWhenInputCloses);
             }
-            var configuration = ClusterConfiguration.read(options.config, code);
-            var self = host(options.host, configuration);
-            return start(self, configuration);
+            var configuration = ClusterConfiguration.read(options.configFile, hostCode);
+            var serverName = findServer(options.hostName, configuration);
+            return startAndServe(serverName, configuration);
         } catch (BadConfigurationException | IllegalArgumentException e) {
             err.println(e.getMessage());
             return EXIT_BAD_INPUT;
@@ -111,9 +111,9 @@ public final class Server {
 
     /// A server's command-line options.
     ///
-    /// @param endsWithInput whether to exit when standard input closes, as it does when the
+    /// @param exitsOnStdinClose whether to exit when standard input closes, as it does when the
     ///   parent dies
-    private record Options(String host, Path config, boolean endsWithInput) {}
+    private record ServerOptions(String hostName, Path configFile, boolean exitsOnStdinClose) {}
 
     private static void exitWhenInputCloses() {
         try {
@@ -124,26 +124,26 @@ public final class Server {
         System.exit(0);
     }
 
-    private static Options options(List<String> args) throws BadConfigurationException {
-        var host = "";
-        var config = "";
-        boolean endsWithInput = false;
+    private static ServerOptions parseOptions(List<String> args) throws BadConfigurationException {
+        var hostName = "";
+        var configFile = "";
+        boolean exitsOnStdinClose = false;
         for (int i = 0; i + 1 < args.size(); i += 2) {
-            var value = args.get(i + 1);
+            var optionValue = args.get(i + 1);
             switch (args.get(i)) {
-                case "--host" -> host = value;
-                case "--config" -> config = value;
-                case ENDS_WITH_INPUT -> endsWithInput = value.equals("true");
+                case "--host" -> hostName = optionValue;
+                case "--config" -> configFile = optionValue;
+                case EXIT_ON_EOF_OPTION -> exitsOnStdinClose = optionValue.equals("true");
                 default -> throw new BadConfigurationException("unknown option " + args.get(i));
             }
         }
-        if (host.isEmpty() || config.isEmpty() || args.size() % 2 != 0) {
+        if (hostName.isEmpty() || configFile.isEmpty() || args.size() % 2 != 0) {
             throw new BadConfigurationException("usage: " + USAGE);
         }
-        return new Options(host, Path.of(config), endsWithInput);
+        return new ServerOptions(hostName, Path.of(configFile), exitsOnStdinClose);
     }
 
-    private static HostName host(String name, ClusterConfiguration configuration)
+    private static HostName findServer(String name, ClusterConfiguration configuration)
             throws BadConfigurationException {
         return configuration.servers().stream()
                 .filter(server -> server.toString().equals(name))
@@ -154,24 +154,30 @@ public final class Server {
                                         .formatted(name, configuration.servers())));
     }
 
-    private int start(HostName self, ClusterConfiguration configuration) {
-        var log = new ServerLog(self, InstantSource.system(), err::println);
+    private int startAndServe(HostName serverName, ClusterConfiguration configuration) {
+        var log = new ServerLog(serverName, InstantSource.system(), err::println);
         try {
-            return serve(RunningServer.start(code, self, configuration, log), self, log);
+            return serveUntilFailure(
+                    RunningServer.start(hostCode, serverName, configuration, log), serverName, log);
         } catch (IOException | IllegalArgumentException e) {
             log.error("cannot start: " + e.getMessage());
             return EXIT_BAD_INPUT;
         }
     }
 
-    private int serve(RunningServer server, HostName self, ServerLog log) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
+    private int serveUntilFailure(RunningServer server, HostName serverName, ServerLog log) {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> shutDownAndHalt(server, log), "stop"));
         var address = server.address();
-        var page =
+        var statusPageNote =
                 server.statusPort().map(", status on http://127.0.0.1:%d/"::formatted).orElse("");
         out.printf(
                 "%s of %s listens on %s:%d%s%n",
-                self, code.protocol(), address.getHostString(), address.getPort(), page);
+                serverName,
+                hostCode.protocol(),
+                address.getHostString(),
+                address.getPort(),
+                statusPageNote);
         out.flush();
         var failure = server.failure().join();
         boolean isExpectedFailure = failure instanceof HostStoppedException;
@@ -183,17 +189,17 @@ public final class Server {
     }
 
     /// Shuts the server down on a signal, and halts the JVM with status 0 if that succeeds.
-    private void stop(RunningServer server, ServerLog log) {
-        boolean failed = server.failure().isDone();
+    private void shutDownAndHalt(RunningServer server, ServerLog log) {
+        boolean hasFailed = server.failure().isDone();
         try {
             server.close();
-            if (!failed) {
+            if (!hasFailed) {
                 ServerLog.info(log, "shut down");
             }
         } catch (IOException e) {
             log.error("the final snapshot failed: " + e.getMessage());
-            failed = true;
+            hasFailed = true;
         }
-        Runtime.getRuntime().halt(failed ? EXIT_FAILURE : 0);
+        Runtime.getRuntime().halt(hasFailed ? EXIT_FAILURE : 0);
     }
 }

@@ -6,7 +6,7 @@ import dev.ironwright.runtime.internal.net.ConnectionRegistry;
 import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
-import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.Tls;
 
 import java.io.IOException;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class ServerConnections implements Executor, AutoCloseable {
 
     /// The maximum number of sessions per client.
-    public static final int MOST_SESSIONS = Greeting.MAX_NAMES;
+    public static final int MOST_SESSIONS = Greeting.MAX_SESSIONS;
 
     private static final int SEND_QUEUE_BYTES = 1 << 26;
     private static final int MAX_RESPONSE_BYTES = 1 << 28;
@@ -32,9 +32,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private final Greeting greeting;
     private final ClusterConfiguration configuration;
     private final Endpoint endpoint;
-    private final Map<HostName, Connection> servers = new HashMap<>();
-    private final Map<HostName, String> problems = new ConcurrentSkipListMap<>();
-    private boolean flushScheduled;
+    private final Map<HostName, Connection> connectionsByServer = new HashMap<>();
+    private final Map<HostName, String> errorsByServer = new ConcurrentSkipListMap<>();
+    private boolean isFlushScheduled;
     private final List<Dialer> dialers = new ArrayList<>();
     private boolean isRetired;
 
@@ -48,54 +48,58 @@ public final class ServerConnections implements Executor, AutoCloseable {
         void disconnected(HostName server);
 
         /// Handles a message for a session. Returns false if it was a redundant reply.
-        boolean received(HostName server, HostName session, byte[] message);
+        boolean received(HostName server, HostName sessionName, byte[] message);
     }
 
-    private ServerConnections(ClusterConfiguration configuration, int sessions, Endpoint endpoint) {
+    private ServerConnections(
+            ClusterConfiguration configuration, int sessionCount, Endpoint endpoint) {
         this.configuration = configuration;
         this.endpoint = endpoint;
         var random = ThreadLocalRandom.current();
         var firstClientName =
                 new HostName(
-                        ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - sessions));
+                        ConnectionRegistry.CLIENT_ROLE,
+                        random.nextInt(Integer.MAX_VALUE - sessionCount));
         greeting =
                 new Greeting(
-                        Greeting.Cluster.of(configuration),
+                        Greeting.ClusterIdentity.of(configuration),
                         firstClientName,
-                        sessions,
+                        sessionCount,
                         random.nextLong());
     }
 
     /// Creates an instance that connects when [#start] is called.
     ///
-    /// @param sessions the number of session names to reserve
+    /// @param sessionCount the number of session names to reserve
     /// @throws IOException if the TLS certificates cannot be loaded
-    public static ServerConnections of(ClusterConfiguration configuration, int sessions)
+    public static ServerConnections of(ClusterConfiguration configuration, int sessionCount)
             throws IOException {
-        var endpoint = new Endpoint(ConnectionRegistry.CLIENT, Tls.of(configuration));
-        return new ServerConnections(configuration, sessions, endpoint);
+        var endpoint = new Endpoint(ConnectionRegistry.CLIENT_ROLE, Tls.of(configuration));
+        return new ServerConnections(configuration, sessionCount, endpoint);
     }
 
     /// Creates connections for another client, which share this thread and are closed with
     /// these.
-    public ServerConnections beside(int sessions) {
-        return new ServerConnections(configuration, sessions, endpoint.newSibling());
+    public ServerConnections beside(int sessionCount) {
+        return new ServerConnections(
+                configuration, sessionCount, endpoint.newEndpointOnSameThread());
     }
 
     /// Returns connections with new session names, on the same thread and closed with these.
-    ServerConnections successor() {
-        var newConnections = new ServerConnections(configuration, greeting.names(), endpoint);
-        newConnections.problems.putAll(problems);
+    ServerConnections withNewSessionNames() {
+        var newConnections =
+                new ServerConnections(configuration, greeting.sessionCount(), endpoint);
+        newConnections.errorsByServer.putAll(errorsByServer);
         return newConnections;
     }
 
     /// For internal use; this member is not public API.
     public int sessions() {
-        return greeting.names();
+        return greeting.sessionCount();
     }
 
     boolean isConnected(HostName server) {
-        return servers.containsKey(server);
+        return connectionsByServer.containsKey(server);
     }
 
     /// Flushes and disconnects for good, but leaves the thread running.
@@ -104,8 +108,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
         isRetired = true;
         dialers.forEach(Dialer::stop);
         flush();
-        List.copyOf(servers.values())
-                .forEach(it -> it.close(CloseReason.HERE, "the sessions have ended"));
+        List.copyOf(connectionsByServer.values())
+                .forEach(connection ->
+                        connection.close(CloseReason.HERE, "the sessions have ended"));
     }
 
     /// Connects to all servers, and keeps reconnecting until closed.
@@ -114,47 +119,48 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     private void dial(HostName server, Listener listener) {
-        var owner = new Owner(server, listener);
+        var connectionHandler = new ConnectionHandler(server, listener);
         var dialer =
                 new Dialer(
                         endpoint,
                         configuration.address(server),
-                        channel -> new Connection(channel, owner, SEND_QUEUE_BYTES),
+                        channel -> new Connection(channel, connectionHandler, SEND_QUEUE_BYTES),
                         greeting,
-                        reason -> problems.put(server, reason));
+                        reason -> errorsByServer.put(server, reason));
         dialers.add(dialer);
         dialer.dial();
     }
 
     /// Returns the name of the session with the given zero-based number.
-    public HostName session(int number) {
-        return new HostName(ConnectionRegistry.CLIENT, greeting.host().index() + number);
+    public HostName session(int sessionNumber) {
+        return new HostName(
+                ConnectionRegistry.CLIENT_ROLE, greeting.sender().index() + sessionNumber);
     }
 
     /// Returns the zero-based number of the session with the given name.
-    public int number(HostName session) {
-        return session.index() - greeting.host().index();
+    public int number(HostName sessionName) {
+        return sessionName.index() - greeting.sender().index();
     }
 
     /// Queues a message, which is flushed after the I/O thread's current tasks.
     ///
     /// @return false if the server is disconnected or its queue is full
-    public boolean send(HostName session, HostName server, byte[] message) {
-        var connection = servers.get(server);
-        if (connection == null || !connection.send(session.index(), message)) {
+    public boolean send(HostName sessionName, HostName server, byte[] message) {
+        var connection = connectionsByServer.get(server);
+        if (connection == null || !connection.send(sessionName.index(), message)) {
             return false;
         }
-        if (!flushScheduled) {
-            flushScheduled = true;
+        if (!isFlushScheduled) {
+            isFlushScheduled = true;
             execute(this::flush);
         }
         return true;
     }
 
     private void flush() {
-        flushScheduled = false;
-        for (var connection : servers.values()) {
-            if (connection.isUnflushed()) {
+        isFlushScheduled = false;
+        for (var connection : connectionsByServer.values()) {
+            if (connection.needsFlush()) {
                 connection.flush();
             }
         }
@@ -165,12 +171,12 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     public boolean isAnyConnected() {
-        return !servers.isEmpty();
+        return !connectionsByServer.isEmpty();
     }
 
     /// Returns the last connection error for each disconnected server. Thread-safe.
     public Map<HostName, String> problems() {
-        return problems;
+        return errorsByServer;
     }
 
     /// Runs a task on the I/O thread.
@@ -182,8 +188,11 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     /// Runs a task periodically on the I/O thread.
-    public void every(int millis, Runnable task) {
-        var _ = endpoint.loop().scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
+    public void every(int periodMillis, Runnable task) {
+        var _ =
+                endpoint.loop()
+                        .scheduleAtFixedRate(
+                                task, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
     }
 
     /// Returns true if called on the I/O thread.
@@ -198,46 +207,47 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     /// The client's side of the connection to one server.
-    private final class Owner implements Connection.Owner {
+    private final class ConnectionHandler implements Connection.EventHandler {
 
         private final HostName server;
         private final Listener listener;
 
-        Owner(HostName server, Listener listener) {
+        ConnectionHandler(HostName server, Listener listener) {
             this.server = server;
             this.listener = listener;
         }
 
         @Override
-        public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
+        public int onGreeting(Connection connection, Greeting peerGreeting)
+                throws PeerRejectedException {
             if (isRetired) {
-                throw new RefusedException(CloseReason.HERE, "the sessions have ended");
+                throw new PeerRejectedException(CloseReason.HERE, "the sessions have ended");
             }
             greeting.checkSameCluster(peerGreeting);
             peerGreeting.checkSender(server);
-            Tls.checkName(connection.channel(), server);
-            servers.put(server, connection);
-            problems.remove(server);
+            Tls.checkCertificateName(connection.channel(), server);
+            connectionsByServer.put(server, connection);
+            errorsByServer.remove(server);
             listener.connected(server);
             return MAX_RESPONSE_BYTES;
         }
 
         @Override
-        public void received(Connection connection, int client, byte[] frame)
-                throws RefusedException {
-            if (!ConnectionRegistry.owns(greeting, client)) {
-                throw new RefusedException(
+        public void onFrame(Connection connection, int clientNumber, byte[] frame)
+                throws PeerRejectedException {
+            if (!ConnectionRegistry.ownsClientId(greeting, clientNumber)) {
+                throw new PeerRejectedException(
                         CloseReason.WRONG_NAME,
                         "%s sent a reply addressed to another client".formatted(server));
             }
-            var session = new HostName(ConnectionRegistry.CLIENT, client);
-            connection.recordReply(listener.received(server, session, frame));
+            var sessionName = new HostName(ConnectionRegistry.CLIENT_ROLE, clientNumber);
+            connection.recordReply(listener.received(server, sessionName, frame));
         }
 
         @Override
-        public void closed(Connection connection, CloseReason reason, String detail) {
-            problems.put(server, detail);
-            if (servers.remove(server, connection)) {
+        public void onClosed(Connection connection, CloseReason reason, String detail) {
+            errorsByServer.put(server, detail);
+            if (connectionsByServer.remove(server, connection)) {
                 listener.disconnected(server);
             }
         }

@@ -2,7 +2,7 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.runtime.internal.host.HostState;
+import dev.ironwright.runtime.internal.host.HostSnapshot;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 
@@ -16,24 +16,26 @@ import java.util.TreeMap;
 /// The contents of a data directory with an empty journal.
 ///
 /// @param properties the settings stored in the directory's `identity` file
-/// @param snapshot an encoded [HostState]
+/// @param encodedSnapshot an encoded [HostSnapshot]
 record ServerImage(
         long incarnation,
         Map<String, String> properties,
-        @SuppressWarnings("ArrayRecordComponent") byte[] snapshot) {
+        @SuppressWarnings("ArrayRecordComponent") byte[] encodedSnapshot) {
 
-    byte[] write() {
-        var out = new ByteWriter(1 << 16).putLong(incarnation).putNumber(properties.size());
+    byte[] encode() {
+        var out = new ByteWriter(1 << 16).putLong(incarnation).putVarLong(properties.size());
         properties.forEach(
                 (key, value) -> out.putBytes(key.getBytes(UTF_8)).putBytes(value.getBytes(UTF_8)));
-        return out.putBytes(snapshot).finish();
+        return out.putBytes(encodedSnapshot).finish();
     }
 
-    static ServerImage read(byte[] bytes) throws IOException {
+    static ServerImage decode(byte[] bytes) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         long incarnation = in.readLong();
         var properties = new TreeMap<String, String>();
-        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+        for (int remainingPropertyCount = in.readVarInt();
+                remainingPropertyCount > 0;
+                remainingPropertyCount--) {
             properties.put(new String(in.readBytes(), UTF_8), new String(in.readBytes(), UTF_8));
         }
         return new ServerImage(incarnation, properties, in.readBytes());
@@ -43,29 +45,36 @@ record ServerImage(
         return properties.getOrDefault(key, "");
     }
 
-    ServerImage with(String key, String value) {
+    ServerImage withProperty(String key, String value) {
         var newProperties = new TreeMap<>(properties);
         newProperties.put(key, value);
-        return new ServerImage(incarnation, newProperties, snapshot);
+        return new ServerImage(incarnation, newProperties, encodedSnapshot);
     }
 
     /// Returns this image with new incarnations, given in the order of the servers.
-    ServerImage withIncarnations(int self, List<Long> incarnations) throws IOException {
-        var state = HostState.parse(snapshot, incarnations.size());
-        var links = new ArrayList<HostState.Link>();
-        for (var link : state.links()) {
-            links.add(
-                    new HostState.Link(
-                            links.size() == self ? 0 : incarnations.get(links.size()),
-                            link.received(),
-                            link.acknowledged(),
-                            link.first(),
-                            link.messages()));
+    ServerImage withIncarnations(int serverIndex, List<Long> incarnations) throws IOException {
+        var state = HostSnapshot.parse(encodedSnapshot, incarnations.size());
+        var peerLinks = new ArrayList<HostSnapshot.PeerState>();
+        for (var peerLink : state.peerStates()) {
+            peerLinks.add(
+                    new HostSnapshot.PeerState(
+                            peerLinks.size() == serverIndex
+                                    ? 0
+                                    : incarnations.get(peerLinks.size()),
+                            peerLink.lastReceivedSequence(),
+                            peerLink.lastAckedSequence(),
+                            peerLink.firstQueuedSequence(),
+                            peerLink.queuedMessages()));
         }
         return new ServerImage(
-                incarnations.get(self),
+                incarnations.get(serverIndex),
                 properties,
-                new HostState(state.time(), state.sent(), state.host(), state.waiting(), links)
-                        .write());
+                new HostSnapshot(
+                                state.timeMillis(),
+                                state.sentMessageCount(),
+                                state.encodedHostState(),
+                                state.deferredPackets(),
+                                peerLinks)
+                        .encode());
     }
 }

@@ -25,16 +25,17 @@ public final class ServerProcesses implements AutoCloseable {
 
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
-    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int STATUS_TIMEOUT_MILLIS = 2_000;
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
-    private final List<String> command;
+    private final List<String> serverCommand;
     private final Path folder;
     private final ClusterConfiguration configuration;
-    private final Map<HostName, Process> processes = new HashMap<>();
+    private final Map<HostName, Process> processesByServer = new HashMap<>();
 
-    private ServerProcesses(List<String> command, Path folder, ClusterConfiguration configuration) {
-        this.command = List.copyOf(command);
+    private ServerProcesses(
+            List<String> serverCommand, Path folder, ClusterConfiguration configuration) {
+        this.serverCommand = List.copyOf(serverCommand);
         this.folder = folder;
         this.configuration = configuration;
     }
@@ -55,47 +56,59 @@ public final class ServerProcesses implements AutoCloseable {
 
         /// Creates settings without UDP or step logs.
         public Setting(
-                Map<String, Integer> servers, Map<String, String> parameters, boolean onDisk) {
-            this(servers, parameters, onDisk, Optional.empty(), false);
+                Map<String, Integer> serverCountsByRole,
+                Map<String, String> parameters,
+                boolean persistsState) {
+            this(serverCountsByRole, parameters, persistsState, Optional.empty(), false);
         }
 
         /// Returns settings for `firstRoleCount` durable servers of the first role and one of
         /// every other role.
         public static Setting of(
-                HostCode code, int firstRoleCount, Map<String, String> parameters) {
-            var servers = new HashMap<String, Integer>();
-            code.serverRoles().forEach(role -> servers.put(role, 1));
-            servers.put(code.serverRoles().getFirst(), firstRoleCount);
-            return new Setting(servers, parameters, true);
+                HostCode hostCode, int firstRoleCount, Map<String, String> parameters) {
+            var serverCountsByRole = new HashMap<String, Integer>();
+            hostCode.serverRoles().forEach(role -> serverCountsByRole.put(role, 1));
+            serverCountsByRole.put(hostCode.serverRoles().getFirst(), firstRoleCount);
+            return new Setting(serverCountsByRole, parameters, true);
         }
     }
 
     /// Starts all servers.
     ///
-    /// @param command the server command, to which `--host NAME --config FILE` is appended
+    /// @param serverCommand the server command, to which `--host NAME --config FILE` is appended
     /// @param folder receives the configuration and the servers' output and data
     /// @throws BadConfigurationException if the settings are invalid for the protocol
     /// @throws IOException if a process cannot be started
     public static ServerProcesses start(
-            HostCode code, List<String> command, Path folder, Setting setting)
+            HostCode hostCode, List<String> serverCommand, Path folder, Setting clusterSettings)
             throws BadConfigurationException, IOException {
-        return start(code, command, folder, configurationText(code, folder, setting, false));
+        return start(
+                hostCode,
+                serverCommand,
+                folder,
+                configurationText(hostCode, folder, clusterSettings, false));
     }
 
     /// Starts all servers of a key-value service, each with a Redis listener on a free port.
     public static ServerProcesses startWithRedis(
-            HostCode code, List<String> command, Path folder, Setting setting)
+            HostCode hostCode, List<String> serverCommand, Path folder, Setting clusterSettings)
             throws BadConfigurationException, IOException {
-        return start(code, command, folder, configurationText(code, folder, setting, true));
+        return start(
+                hostCode,
+                serverCommand,
+                folder,
+                configurationText(hostCode, folder, clusterSettings, true));
     }
 
     private static ServerProcesses start(
-            HostCode code, List<String> command, Path folder, String lines)
+            HostCode hostCode, List<String> serverCommand, Path folder, String configurationText)
             throws BadConfigurationException, IOException {
         Files.createDirectories(folder);
         var file = folder.resolve("cluster.conf");
-        Files.writeString(file, lines);
-        var cluster = new ServerProcesses(command, folder, ClusterConfiguration.read(file, code));
+        Files.writeString(file, configurationText);
+        var cluster =
+                new ServerProcesses(
+                        serverCommand, folder, ClusterConfiguration.read(file, hostCode));
         try {
             for (var server : cluster.configuration.servers()) {
                 cluster.start(server);
@@ -108,39 +121,47 @@ public final class ServerProcesses implements AutoCloseable {
     }
 
     private static String configurationText(
-            HostCode code, Path folder, Setting setting, boolean redis) throws IOException {
-        int hosts = setting.servers().values().stream().mapToInt(Integer::intValue).sum();
-        int port = freePorts((redis ? 3 : 2) * hosts);
+            HostCode hostCode, Path folder, Setting clusterSettings, boolean withRedis)
+            throws IOException {
+        int serverCount =
+                clusterSettings.servers().values().stream().mapToInt(Integer::intValue).sum();
+        int port = findFreePortRange((withRedis ? 3 : 2) * serverCount);
         var lines = new ArrayList<String>();
-        lines.add("status = " + (port + hosts));
-        if (redis) {
-            lines.add("redis = " + (port + 2 * hosts));
+        lines.add("status = " + (port + serverCount));
+        if (withRedis) {
+            lines.add("redis = " + (port + 2 * serverCount));
         }
-        if (setting.onDisk()) {
+        if (clusterSettings.onDisk()) {
             lines.add("data = \"%s\"".formatted(folder.resolve("data").toAbsolutePath()));
         }
-        if (setting.udp()) {
+        if (clusterSettings.udp()) {
             lines.add("transport = udp");
         }
-        setting.log().ifPresent(log -> lines.add("log = \"%s\"".formatted(log.toAbsolutePath())));
-        for (var role : code.serverRoles()) {
-            for (int index = 0; index < setting.servers().getOrDefault(role, 0); index++) {
+        clusterSettings
+                .log()
+                .ifPresent(logDirectory ->
+                        lines.add("log = \"%s\"".formatted(logDirectory.toAbsolutePath())));
+        for (var role : hostCode.serverRoles()) {
+            for (int index = 0; index < clusterSettings.servers().getOrDefault(role, 0); index++) {
                 lines.add("host.%s%d = 127.0.0.1:%d".formatted(role, index, port++));
             }
         }
-        setting.parameters()
+        clusterSettings
+                .parameters()
                 .forEach((name, value) -> lines.add("set.%s = %s".formatted(name, value)));
         return String.join("\n", lines) + "\n";
     }
 
     /// Finds consecutive free ports below the ephemeral range, and returns the first.
-    private static int freePorts(int count) throws IOException {
-        int start =
+    private static int findFreePortRange(int portCount) throws IOException {
+        int searchStartPort =
                 FIRST_PORT + (int) (ProcessHandle.current().pid() * 64 % (LAST_PORT - FIRST_PORT));
-        for (int portsTried = 0; portsTried < LAST_PORT - FIRST_PORT; portsTried += count) {
+        for (int portsTried = 0; portsTried < LAST_PORT - FIRST_PORT; portsTried += portCount) {
             int firstPort =
-                    FIRST_PORT + (start - FIRST_PORT + portsTried) % (LAST_PORT - FIRST_PORT);
-            if (areFree(firstPort, count)) {
+                    FIRST_PORT
+                            + (searchStartPort - FIRST_PORT + portsTried)
+                                    % (LAST_PORT - FIRST_PORT);
+            if (arePortsFree(firstPort, portCount)) {
                 return firstPort;
             }
         }
@@ -149,8 +170,8 @@ public final class ServerProcesses implements AutoCloseable {
                         .formatted(FIRST_PORT, LAST_PORT));
     }
 
-    private static boolean areFree(int firstPort, int count) {
-        for (int port = firstPort; port < firstPort + count; port++) {
+    private static boolean arePortsFree(int firstPort, int portCount) {
+        for (int port = firstPort; port < firstPort + portCount; port++) {
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                     var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
                 socket.setReuseAddress(true);
@@ -171,33 +192,34 @@ public final class ServerProcesses implements AutoCloseable {
         if (isRunning(server)) {
             return;
         }
-        var arguments = new ArrayList<>(command);
+        var arguments = new ArrayList<>(serverCommand);
         arguments.addAll(
                 List.of(
                         "--host",
                         server.toString(),
                         "--config",
                         folder.resolve("cluster.conf").toString(),
-                        Server.ENDS_WITH_INPUT,
+                        Server.EXIT_ON_EOF_OPTION,
                         "true"));
-        processes.put(
+        processesByServer.put(
                 server,
                 new ProcessBuilder(arguments)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(output(server).toFile()))
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(outputFile(server).toFile()))
                         .start());
     }
 
     /// Kills a server without a clean shutdown.
     public synchronized void kill(HostName server) throws InterruptedException {
-        var process = processes.get(server);
+        var process = processesByServer.get(server);
         if (process != null) {
             process.destroyForcibly().waitFor();
         }
     }
 
     public synchronized boolean isRunning(HostName server) {
-        var process = processes.get(server);
+        var process = processesByServer.get(server);
         return process != null && process.isAlive();
     }
 
@@ -206,11 +228,12 @@ public final class ServerProcesses implements AutoCloseable {
         if (!isRunning(server)) {
             return Optional.empty();
         }
-        var page = "http://127.0.0.1:%d/status.json".formatted(configuration.statusPort(server));
+        var statusUrl =
+                "http://127.0.0.1:%d/status.json".formatted(configuration.statusPort(server));
         try {
-            var connection = URI.create(page).toURL().openConnection();
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
+            var connection = URI.create(statusUrl).toURL().openConnection();
+            connection.setConnectTimeout(STATUS_TIMEOUT_MILLIS);
+            connection.setReadTimeout(STATUS_TIMEOUT_MILLIS);
             try (var in = connection.getInputStream()) {
                 var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
                 return Optional.of(JsonParser.parseString(text).getAsJsonObject());
@@ -221,29 +244,29 @@ public final class ServerProcesses implements AutoCloseable {
     }
 
     /// Returns the last lines of a server's output, which may explain why it exited.
-    public List<String> lastLines(HostName server, int count) throws IOException {
-        var file = output(server);
+    public List<String> lastLines(HostName server, int lineCount) throws IOException {
+        var file = outputFile(server);
         if (!Files.exists(file)) {
             return List.of();
         }
         // Omit stack frames.
         var lines =
                 Files.readAllLines(file).stream().filter(line -> !line.startsWith("\t")).toList();
-        return lines.subList(Math.max(0, lines.size() - count), lines.size());
+        return lines.subList(Math.max(0, lines.size() - lineCount), lines.size());
     }
 
-    private Path output(HostName server) {
+    private Path outputFile(HostName server) {
         return folder.resolve(server + ".txt");
     }
 
     /// Shuts all servers down, and kills those still running after five seconds.
     @Override
     public synchronized void close() {
-        processes.values().forEach(Process::destroy);
-        long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-        for (var process : processes.values()) {
+        processesByServer.values().forEach(Process::destroy);
+        long deadlineNanos = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+        for (var process : processesByServer.values()) {
             try {
-                if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                if (!process.waitFor(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                     process.destroyForcibly();
                 }
             } catch (InterruptedException e) {

@@ -13,77 +13,81 @@ final class ServerStatus {
     private final HostSetup setup;
     private final ClusterConfiguration configuration;
     private final TcpTransport transport;
-    private final HostLoop loop;
+    private final HostLoop hostLoop;
     private final Counters counters;
-    private final long startedAt = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     ServerStatus(
             HostSetup setup,
             ClusterConfiguration configuration,
             TcpTransport transport,
-            HostLoop loop,
+            HostLoop hostLoop,
             Counters counters) {
         this.setup = setup;
         this.configuration = configuration;
         this.transport = transport;
-        this.loop = loop;
+        this.hostLoop = hostLoop;
         this.counters = counters;
     }
 
     /// Returns the current status. Must be called on the host's thread.
-    Map<String, Object> current() {
+    Map<String, Object> currentStatus() {
         var address = transport.address();
         var status = new LinkedHashMap<String, Object>();
         status.put("host", setup.self().toString());
         status.put("protocol", configuration.protocol());
         status.put("cluster", configuration.name());
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
-        status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt));
-        loop.host()
+        status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+        hostLoop.host()
                 .replicaView()
-                .ifPresent(replica -> {
-                    status.put("leader", replica.isLeader());
-                    if (!replica.members().isEmpty()) {
+                .ifPresent(replicaView -> {
+                    status.put("leader", replicaView.isLeader());
+                    if (!replicaView.members().isEmpty()) {
                         status.put(
                                 "members",
-                                replica.members().stream().map(HostName::toString).toList());
+                                replicaView.members().stream().map(HostName::toString).toList());
                     }
                 });
-        status.put("peers", peers());
-        var queuedBytes = new LinkedHashMap<HostName, Long>();
-        loop.links().forEach(link -> queuedBytes.put(link.peer().name, link.peer().outbox.bytes()));
-        status.put("queuedBytes", queuedBytes);
+        status.put("peers", peerConnectivity());
+        var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();
+        hostLoop.peerLinks()
+                .forEach(peerLink ->
+                        queuedBytesByPeer.put(
+                                peerLink.peer().name, peerLink.peer().outbox.totalBytes()));
+        status.put("queuedBytes", queuedBytesByPeer);
         status.put("process", ProcessUse.now());
-        status.put("state", loop.host().fields());
+        status.put("state", hostLoop.host().fields());
         status.put("network", transport.status());
-        status.put("counters", counts());
-        status.put("journalMicros", journalMicros());
+        status.put("counters", counterValues());
+        status.put("journalMicros", journalLatencyStats());
         status.put("parameters", configuration.parameters());
         return status;
     }
 
     /// Returns for each peer whether it is connected and has passed the handshake.
-    Map<HostName, Boolean> peers() {
-        var peers = new LinkedHashMap<HostName, Boolean>();
-        for (var link : loop.links()) {
-            peers.put(
-                    link.peer().name, link.isAccepted() && transport.isConnected(link.peer().name));
+    Map<HostName, Boolean> peerConnectivity() {
+        var isConnectedByPeer = new LinkedHashMap<HostName, Boolean>();
+        for (var peerLink : hostLoop.peerLinks()) {
+            isConnectedByPeer.put(
+                    peerLink.peer().name,
+                    peerLink.isHandshakeComplete() && transport.isConnected(peerLink.peer().name));
         }
-        return peers;
+        return isConnectedByPeer;
     }
 
-    private Map<String, Long> counts() {
-        var counts = new LinkedHashMap<String, Long>();
-        for (var count : Count.values()) {
-            counts.put(camelCaseName(count), counters.get(count));
+    private Map<String, Long> counterValues() {
+        var counterValues = new LinkedHashMap<String, Long>();
+        for (var counter : Count.values()) {
+            counterValues.put(camelCaseName(counter), counters.get(counter));
         }
-        return counts;
+        return counterValues;
     }
 
     /// Returns a counter's name in camel case, such as `peerPackets` for `PEER_PACKETS`.
-    private static String camelCaseName(Count count) {
+    private static String camelCaseName(Count counter) {
         var name = new StringBuilder();
-        for (var word : count.name().toLowerCase(Locale.ROOT).split("_", -1)) {
+        for (var word : counter.name().toLowerCase(Locale.ROOT).split("_", -1)) {
             name.append(
                     name.isEmpty()
                             ? word
@@ -93,14 +97,14 @@ final class ServerStatus {
     }
 
     /// Returns latency statistics of journal writes, including fsync, in microseconds.
-    private Map<String, Long> journalMicros() {
-        var micros = counters.syncMicros();
+    private Map<String, Long> journalLatencyStats() {
+        var syncMicrosHistogram = counters.syncMicros();
         var latencies = new LinkedHashMap<String, Long>();
-        latencies.put("p50", micros.getValueAtPercentile(50));
-        latencies.put("p99", micros.getValueAtPercentile(99));
-        latencies.put("max", micros.getMaxValue());
+        latencies.put("p50", syncMicrosHistogram.getValueAtPercentile(50));
+        latencies.put("p99", syncMicrosHistogram.getValueAtPercentile(99));
+        latencies.put("max", syncMicrosHistogram.getMaxValue());
         latencies.put("sum", counters.totalSyncMicros());
-        latencies.put("count", micros.getTotalCount());
+        latencies.put("count", syncMicrosHistogram.getTotalCount());
         return latencies;
     }
 }

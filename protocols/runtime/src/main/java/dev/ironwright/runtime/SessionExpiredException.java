@@ -7,19 +7,19 @@ public final class SessionExpiredException extends IllegalStateException {
 
     private static final long serialVersionUID = 1;
 
-    private final long floor;
+    private final long requestNumberFloor;
 
     /// For internal use; this member is not public API.
-    public SessionExpiredException(HostName server, long floor) {
+    public SessionExpiredException(HostName server, long requestNumberFloor) {
         super(
                 "the session has expired at %s. Check whether the request was executed before repeating it"
                         .formatted(server));
-        this.floor = floor;
+        this.requestNumberFloor = requestNumberFloor;
     }
 
     /// Returns a number that the requests of new sessions must exceed.
     /// For internal use; this member is not public API.
     public long floor() {
-        return floor;
+        return requestNumberFloor;
     }
 }

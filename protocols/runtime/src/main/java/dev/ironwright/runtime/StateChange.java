@@ -15,21 +15,23 @@ import java.util.Optional;
 @SuppressWarnings("ReferenceEquality")
 public final class StateChange {
 
-    private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
+    private static final MethodType ACCESSOR_TYPE =
+            MethodType.methodType(Object.class, Object.class);
 
-    private static final ClassValue<MethodHandle[]> COMPONENTS =
+    private static final ClassValue<MethodHandle[]> ACCESSORS_BY_CLASS =
             new ClassValue<>() {
                 @Override
                 protected MethodHandle[] computeValue(Class<?> type) {
-                    return accessors(type);
+                    return componentAccessors(type);
                 }
             };
 
     private StateChange() {}
 
     /// Returns true if the states are not equal.
-    public static boolean isBetween(Record before, Record after) {
-        return before != after && (differByQuickCheck(before, after) || !before.equals(after));
+    public static boolean isBetween(Record stateBefore, Record stateAfter) {
+        return stateBefore != stateAfter
+                && (differByQuickCheck(stateBefore, stateAfter) || !stateBefore.equals(stateAfter));
     }
 
     private static boolean differByQuickCheck(@Nullable Object left, @Nullable Object right) {
@@ -39,14 +41,16 @@ public final class StateChange {
         if (left == null || right == null) {
             return true;
         }
-        if (left instanceof Collection<?> first && right instanceof Collection<?> second) {
-            return first.size() != second.size();
+        if (left instanceof Collection<?> leftContainer
+                && right instanceof Collection<?> rightContainer) {
+            return leftContainer.size() != rightContainer.size();
         }
-        if (left instanceof Map<?, ?> first && right instanceof Map<?, ?> second) {
-            return first.size() != second.size();
+        if (left instanceof Map<?, ?> leftContainer && right instanceof Map<?, ?> rightContainer) {
+            return leftContainer.size() != rightContainer.size();
         }
-        if (left instanceof Optional<?> first && right instanceof Optional<?> second) {
-            return differByQuickCheck(first.orElse(null), second.orElse(null));
+        if (left instanceof Optional<?> leftContainer
+                && right instanceof Optional<?> rightContainer) {
+            return differByQuickCheck(leftContainer.orElse(null), rightContainer.orElse(null));
         }
         if (left instanceof Record && left.getClass() == right.getClass()) {
             return componentsDiffer(left, right);
@@ -55,21 +59,21 @@ public final class StateChange {
     }
 
     private static boolean componentsDiffer(Object left, Object right) {
-        var components = COMPONENTS.get(left.getClass());
-        if (components.length == 0) {
+        var accessors = ACCESSORS_BY_CLASS.get(left.getClass());
+        if (accessors.length == 0) {
             return !left.equals(right);
         }
-        for (var component : components) {
-            if (differByQuickCheck(get(component, left), get(component, right))) {
+        for (var accessor : accessors) {
+            if (differByQuickCheck(readComponent(accessor, left), readComponent(accessor, right))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static @Nullable Object get(MethodHandle component, Object value) {
+    private static @Nullable Object readComponent(MethodHandle accessor, Object record) {
         try {
-            return component.invokeExact(value);
+            return accessor.invokeExact(record);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -77,12 +81,12 @@ public final class StateChange {
         }
     }
 
-    /// Returns the accessors of a record's components, or none if it has a custom `equals`.
-    /// The implicit `equals` is recognized by being final.
-    private static MethodHandle[] accessors(Class<?> type) {
+    /// Returns the accessors of a record's components, or none if it has a custom `equalsMethod`.
+    /// The implicit `equalsMethod` is recognized by being final.
+    private static MethodHandle[] componentAccessors(Class<?> type) {
         try {
-            var equals = type.getMethod("equals", Object.class);
-            if (!Modifier.isFinal(equals.getModifiers())) {
+            var equalsMethod = type.getMethod("equals", Object.class);
+            if (!Modifier.isFinal(equalsMethod.getModifiers())) {
                 return new MethodHandle[0];
             }
             var components = type.getRecordComponents();
@@ -90,7 +94,7 @@ public final class StateChange {
             for (int i = 0; i < accessors.length; i++) {
                 var accessor = components[i].getAccessor();
                 accessor.setAccessible(true);
-                accessors[i] = MethodHandles.lookup().unreflect(accessor).asType(ACCESSOR);
+                accessors[i] = MethodHandles.lookup().unreflect(accessor).asType(ACCESSOR_TYPE);
             }
             return accessors;
         } catch (ReflectiveOperationException e) {

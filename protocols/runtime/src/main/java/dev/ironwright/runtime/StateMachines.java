@@ -12,20 +12,21 @@ public final class StateMachines {
 
     /// Returns `save()` of the first component declared as `StateMachine` in nested records.
     public static Optional<String> saved(Record state) {
-        var valuesToVisit = new ArrayDeque<>(List.of(state));
+        var recordsToVisit = new ArrayDeque<>(List.of(state));
         try {
-            while (!valuesToVisit.isEmpty()) {
-                var owner = valuesToVisit.remove();
-                for (var component : owner.getClass().getRecordComponents()) {
-                    var value = call(component.getAccessor(), owner);
+            while (!recordsToVisit.isEmpty()) {
+                var enclosingRecord = recordsToVisit.remove();
+                for (var component : enclosingRecord.getClass().getRecordComponents()) {
+                    var componentValue = invokeAccessible(component.getAccessor(), enclosingRecord);
                     var type = component.getType();
                     if (type.isInterface()
                             && !type.isSealed()
                             && type.getSimpleName().equals("StateMachine")) {
-                        return Optional.of((String) call(type.getMethod("save"), value));
+                        return Optional.of(
+                                (String) invokeAccessible(type.getMethod("save"), componentValue));
                     }
-                    if (value instanceof Record nested) {
-                        valuesToVisit.add(nested);
+                    if (componentValue instanceof Record nestedRecord) {
+                        recordsToVisit.add(nestedRecord);
                     }
                 }
             }
@@ -36,7 +37,8 @@ public final class StateMachines {
         }
     }
 
-    private static Object call(Method method, Object target) throws ReflectiveOperationException {
+    private static Object invokeAccessible(Method method, Object target)
+            throws ReflectiveOperationException {
         method.setAccessible(true);
         return method.invoke(target);
     }

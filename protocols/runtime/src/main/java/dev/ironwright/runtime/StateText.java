@@ -14,7 +14,7 @@ public final class StateText {
     private static final int MAX_ELEMENTS = 20;
     private static final int MAX_CHARACTERS = 200;
 
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder builder = new StringBuilder();
 
     private StateText() {}
 
@@ -22,65 +22,65 @@ public final class StateText {
     public static Map<String, String> fields(Record state) {
         var fields = new LinkedHashMap<String, String>();
         for (var component : state.getClass().getRecordComponents()) {
-            fields.put(component.getName(), of(get(component, state)));
+            fields.put(component.getName(), format(readComponent(component, state)));
         }
         return fields;
     }
 
-    private static String of(Object value) {
-        var text = new StateText();
-        text.add(value);
-        return text.text.toString();
+    private static String format(Object value) {
+        var formatter = new StateText();
+        formatter.appendValue(value);
+        return formatter.builder.toString();
     }
 
-    private void add(Object value) {
+    private void appendValue(Object value) {
         switch (value) {
-            case Map<?, ?> map -> addElements("{", map.entrySet(), "}");
+            case Map<?, ?> map -> appendElements("{", map.entrySet(), "}");
             case Map.Entry<?, ?> entry -> {
-                add(entry.getKey());
-                text.append('=');
-                add(entry.getValue());
+                appendValue(entry.getKey());
+                builder.append('=');
+                appendValue(entry.getValue());
             }
-            case Collection<?> collection -> addElements("[", collection, "]");
+            case Collection<?> collection -> appendElements("[", collection, "]");
             case Optional<?> optional when optional.isPresent() -> {
-                text.append("Optional[");
-                add(optional.get());
-                text.append(']');
+                builder.append("Optional[");
+                appendValue(optional.get());
+                builder.append(']');
             }
-            case Record record when !hasCustomToString(record) -> addRecord(record);
-            default -> addTruncated(String.valueOf(value));
+            case Record record when !hasCustomToString(record) -> appendRecord(record);
+            default -> appendTruncated(String.valueOf(value));
         }
     }
 
-    private void addElements(String prefix, Collection<?> elements, String suffix) {
-        text.append(prefix);
+    private void appendElements(String prefix, Collection<?> elements, String suffix) {
+        builder.append(prefix);
         int shownCount = 0;
         for (var element : elements) {
             if (shownCount == MAX_ELEMENTS) {
-                text.append(", … ").append(elements.size() - shownCount).append(" more");
+                builder.append(", … ").append(elements.size() - shownCount).append(" more");
                 break;
             }
-            text.append(shownCount++ == 0 ? "" : ", ");
-            add(element);
+            builder.append(shownCount++ == 0 ? "" : ", ");
+            appendValue(element);
         }
-        text.append(suffix);
+        builder.append(suffix);
     }
 
-    private void addRecord(Record value) {
-        text.append(value.getClass().getSimpleName()).append('[');
+    private void appendRecord(Record value) {
+        builder.append(value.getClass().getSimpleName()).append('[');
         var separator = "";
         for (var component : value.getClass().getRecordComponents()) {
-            text.append(separator).append(component.getName()).append('=');
-            add(get(component, value));
+            builder.append(separator).append(component.getName()).append('=');
+            appendValue(readComponent(component, value));
             separator = ", ";
         }
-        text.append(']');
+        builder.append(']');
     }
 
-    private void addTruncated(String value) {
-        text.append(value, 0, Math.min(MAX_CHARACTERS, value.length()));
+    private void appendTruncated(String value) {
+        builder.append(value, 0, Math.min(MAX_CHARACTERS, value.length()));
         if (value.length() > MAX_CHARACTERS) {
-            text.append("… ").append(value.length() - MAX_CHARACTERS).append(" more");
+            builder.append("… ").append(value.length() - MAX_CHARACTERS).append(" more");
         }
     }
 
@@ -94,7 +94,7 @@ public final class StateText {
         }
     }
 
-    private static Object get(RecordComponent component, Record value) {
+    private static Object readComponent(RecordComponent component, Record value) {
         var accessor = component.getAccessor();
         accessor.setAccessible(true);
         try {

@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.ironwright.runtime.internal.status.Metrics;
+import dev.ironwright.runtime.internal.status.PrometheusFormatter;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,16 +19,17 @@ import java.util.stream.Collectors;
 /// Serves a server's status over HTTP on loopback: `/`, `/status.json` and `/metrics`.
 public final class StatusPage implements AutoCloseable {
 
-    private static final int OK = 200;
-    private static final int FORBIDDEN = 403;
-    private static final int NOT_FOUND = 404;
-    private static final int BAD_METHOD = 405;
-    private static final int UNAVAILABLE = 503;
+    private static final int HTTP_OK = 200;
+    private static final int HTTP_FORBIDDEN = 403;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_BAD_METHOD = 405;
+    private static final int HTTP_UNAVAILABLE = 503;
 
     /// Other host names are rejected to prevent DNS rebinding.
-    private static final Set<String> LOCAL_NAMES = Set.of("127.0.0.1", "localhost", "[::1]");
+    private static final Set<String> LOOPBACK_HOST_NAMES =
+            Set.of("127.0.0.1", "localhost", "[::1]");
 
-    private static final String HEAD =
+    private static final String HTML_HEAD =
             """
             <!doctype html>
             <html lang="en">
@@ -47,24 +48,26 @@ public final class StatusPage implements AutoCloseable {
 
     private final HttpServer server;
     private final String title;
-    private final Callable<Map<String, Object>> status;
+    private final Callable<Map<String, Object>> statusSupplier;
 
-    private StatusPage(HttpServer server, String title, Callable<Map<String, Object>> status) {
+    private StatusPage(
+            HttpServer server, String title, Callable<Map<String, Object>> statusSupplier) {
         this.server = server;
         this.title = title;
-        this.status = status;
+        this.statusSupplier = statusSupplier;
     }
 
     /// Starts serving on the given port, or on an ephemeral port if it is 0.
     ///
-    /// @param status called for each request; nested maps are rendered as tables
+    /// @param statusSupplier called for each request; nested maps are rendered as tables
     /// @throws IOException if the port cannot be bound
-    public static StatusPage open(int port, String title, Callable<Map<String, Object>> status)
+    public static StatusPage open(
+            int port, String title, Callable<Map<String, Object>> statusSupplier)
             throws IOException {
         try {
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-            var page = new StatusPage(HttpServer.create(address, 0), title, status);
-            page.server.createContext("/", page::handle);
+            var page = new StatusPage(HttpServer.create(address, 0), title, statusSupplier);
+            page.server.createContext("/", page::handleRequest);
             page.server.start();
             return page;
         } catch (IOException e) {
@@ -80,17 +83,21 @@ public final class StatusPage implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
+    private void handleRequest(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
-            if (!LOCAL_NAMES.contains(host.replaceFirst(":\\d+$", ""))) {
-                send(
+            var hostHeader = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
+            if (!LOOPBACK_HOST_NAMES.contains(hostHeader.replaceFirst(":\\d+$", ""))) {
+                sendResponse(
                         exchange,
-                        FORBIDDEN,
+                        HTTP_FORBIDDEN,
                         "text/plain",
                         "host name not allowed. Use 127.0.0.1 or localhost\n");
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-                send(exchange, BAD_METHOD, "text/plain", "method not allowed. Use GET or HEAD\n");
+                sendResponse(
+                        exchange,
+                        HTTP_BAD_METHOD,
+                        "text/plain",
+                        "method not allowed. Use GET or HEAD\n");
             } else {
                 servePage(exchange);
             }
@@ -100,49 +107,59 @@ public final class StatusPage implements AutoCloseable {
     private void servePage(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         if (!Set.of("/", "/status.json", "/metrics").contains(path)) {
-            send(exchange, NOT_FOUND, "text/plain", "not found. Use /, /status.json or /metrics\n");
+            sendResponse(
+                    exchange,
+                    HTTP_NOT_FOUND,
+                    "text/plain",
+                    "not found. Use /, /status.json or /metrics\n");
             return;
         }
         Map<String, Object> currentStatus;
         try {
-            currentStatus = status.call();
+            currentStatus = statusSupplier.call();
         } catch (Exception e) {
-            send(
+            sendResponse(
                     exchange,
-                    UNAVAILABLE,
+                    HTTP_UNAVAILABLE,
                     "text/plain",
                     "the server is busy or has stopped. Try again, or check its log\n");
             return;
         }
         if (path.equals("/")) {
-            send(
+            sendResponse(
                     exchange,
-                    OK,
+                    HTTP_OK,
                     "text/html",
-                    HEAD.replace("TITLE", escape(title)) + renderTables(currentStatus));
+                    HTML_HEAD.replace("TITLE", escapeHtml(title)) + renderTables(currentStatus));
         } else if (path.equals("/metrics")) {
-            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(currentStatus));
+            sendResponse(
+                    exchange,
+                    HTTP_OK,
+                    "text/plain; version=0.0.4",
+                    PrometheusFormatter.format(currentStatus));
         } else {
-            send(exchange, OK, "application/json", new Gson().toJson(currentStatus) + "\n");
+            sendResponse(
+                    exchange, HTTP_OK, "application/json", new Gson().toJson(currentStatus) + "\n");
         }
     }
 
-    private static void send(HttpExchange exchange, int code, String type, String text)
+    private static void sendResponse(
+            HttpExchange exchange, int statusCode, String contentType, String body)
             throws IOException {
-        var bytes = text.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
+        var bytes = body.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", contentType + "; charset=utf-8");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
         if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.sendResponseHeaders(code, -1);
+            exchange.sendResponseHeaders(statusCode, -1);
             return;
         }
-        exchange.sendResponseHeaders(code, bytes.length);
+        exchange.sendResponseHeaders(statusCode, bytes.length);
         exchange.getResponseBody().write(bytes);
     }
 
     /// Renders the scalar values as one HTML table, followed by a table for each nested map.
     private static String renderTables(Map<?, ?> status) {
-        var scalars =
+        var scalarTable =
                 status.entrySet().stream()
                         .filter(entry -> !(entry.getValue() instanceof Map))
                         .map(StatusPage::renderRow)
@@ -152,23 +169,24 @@ public final class StatusPage implements AutoCloseable {
                 .map(entry ->
                         "<h2>%s</h2>\n%s"
                                 .formatted(
-                                        label(entry.getKey()),
+                                        keyToLabel(entry.getKey()),
                                         renderTables((Map<?, ?>) entry.getValue())))
-                .collect(Collectors.joining("", scalars, ""));
+                .collect(Collectors.joining("", scalarTable, ""));
     }
 
     private static String renderRow(Map.Entry<?, ?> entry) {
         return "<tr><th>%s<td>%s\n"
-                .formatted(label(entry.getKey()), escape(String.valueOf(entry.getValue())));
+                .formatted(
+                        keyToLabel(entry.getKey()), escapeHtml(String.valueOf(entry.getValue())));
     }
 
     /// Converts a key such as `lostFrames` to the HTML-escaped label `lost frames`.
-    private static String label(Object key) {
-        return escape(
+    private static String keyToLabel(Object key) {
+        return escapeHtml(
                 key.toString().replaceAll("(?<=[a-z])([A-Z])", " $1").toLowerCase(Locale.ROOT));
     }
 
-    private static String escape(String text) {
+    private static String escapeHtml(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 

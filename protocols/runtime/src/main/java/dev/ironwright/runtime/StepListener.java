@@ -35,8 +35,8 @@ public interface StepListener {
     void took(TakenStep step);
 
     /// Reports a packet that was only stored, for actions that read the host's inbox.
-    void kept(long time, Letter packet);
+    void kept(long timeMillis, Letter packet);
 
     /// Reports the number that a client gave to the packet now offered to the host; 0 afterwards.
-    default void delivering(long number) {}
+    default void delivering(long deliveryNumber) {}
 }

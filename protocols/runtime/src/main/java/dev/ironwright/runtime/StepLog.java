@@ -2,7 +2,7 @@ package dev.ironwright.runtime;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.runtime.internal.status.StepValues;
+import dev.ironwright.runtime.internal.status.StepLogJson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,26 +27,27 @@ public final class StepLog implements StepListener, AutoCloseable {
     /// The suffix of a log file, which is named after its host.
     public static final String ENDING = ".steps.jsonl";
 
-    private final String protocol;
-    private final HostName self;
+    private final String protocolName;
+    private final HostName hostName;
     private final Path file;
     private @Nullable OutputStream out;
-    private long steps;
-    private long delivery;
+    private long stepCount;
+    private long deliveryNumber;
 
-    private StepLog(String protocol, HostName self, Path file) {
-        this.protocol = protocol;
-        this.self = self;
+    private StepLog(String protocolName, HostName hostName, Path file) {
+        this.protocolName = protocolName;
+        this.hostName = hostName;
         this.file = file;
     }
 
     /// Opens a host's log for appending.
-    public static StepLog open(Path folder, String protocol, HostName self) throws IOException {
+    public static StepLog open(Path folder, String protocolName, HostName hostName)
+            throws IOException {
         Files.createDirectories(folder);
-        return new StepLog(protocol, self, folder.resolve(self + ENDING));
+        return new StepLog(protocolName, hostName, folder.resolve(hostName + ENDING));
     }
 
-    private OutputStream output() throws IOException {
+    private OutputStream openedOutput() throws IOException {
         if (out == null) {
             boolean hasIncompleteLine = hasIncompleteLastLine(file);
             out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -64,77 +65,77 @@ public final class StepLog implements StepListener, AutoCloseable {
             return false;
         }
         try (var channel = FileChannel.open(file)) {
-            var last = ByteBuffer.allocate(1);
-            channel.read(last, channel.size() - 1);
-            return last.get(0) != '\n';
+            var lastByte = ByteBuffer.allocate(1);
+            channel.read(lastByte, channel.size() - 1);
+            return lastByte.get(0) != '\n';
         }
     }
 
     @Override
     public void begins(Object bounds, Object state) {
-        var line = newLine();
-        line.addProperty("protocol", protocol);
-        line.add("bounds", StepValues.of(bounds));
-        line.add("state", StepValues.of(state));
-        write(line);
+        var logEntry = newLogEntry();
+        logEntry.addProperty("protocol", protocolName);
+        logEntry.add("bounds", StepLogJson.toJson(bounds));
+        logEntry.add("state", StepLogJson.toJson(state));
+        write(logEntry);
     }
 
     @Override
     public void took(TakenStep step) {
-        var line = newLine();
-        line.addProperty("step", ++steps);
-        line.addProperty("time", step.time());
-        line.addProperty("action", step.action());
-        line.add("parameters", StepValues.of(step.parameters()));
+        var logEntry = newLogEntry();
+        logEntry.addProperty("step", ++stepCount);
+        logEntry.addProperty("time", step.time());
+        logEntry.addProperty("action", step.action());
+        logEntry.add("parameters", StepLogJson.toJson(step.parameters()));
         if (step.received() != null) {
-            line.add("received", StepValues.of(step.received()));
+            logEntry.add("received", StepLogJson.toJson(step.received()));
         }
-        line.add("sent", StepValues.of(step.sent()));
+        logEntry.add("sent", StepLogJson.toJson(step.sent()));
         var changedFields = new JsonObject();
-        for (var component : StepValues.components(step.after())) {
-            var oldValue = StepValues.get(component, step.before());
-            var newValue = StepValues.get(component, step.after());
-            if (StepValues.isValue(newValue) && !Objects.equals(oldValue, newValue)) {
-                changedFields.add(component.getName(), StepValues.of(newValue));
+        for (var component : StepLogJson.recordComponents(step.after())) {
+            var oldValue = StepLogJson.componentValue(component, step.before());
+            var newValue = StepLogJson.componentValue(component, step.after());
+            if (StepLogJson.isModelValue(newValue) && !Objects.equals(oldValue, newValue)) {
+                changedFields.add(component.getName(), StepLogJson.toJson(newValue));
             }
         }
-        line.add("changed", changedFields);
-        write(line);
+        logEntry.add("changed", changedFields);
+        write(logEntry);
     }
 
     @Override
-    public void kept(long time, Letter packet) {
-        var line = newLine();
-        line.addProperty("time", time);
-        line.add("kept", StepValues.of(packet));
-        write(line);
+    public void kept(long timeMillis, Letter packet) {
+        var logEntry = newLogEntry();
+        logEntry.addProperty("time", timeMillis);
+        logEntry.add("kept", StepLogJson.toJson(packet));
+        write(logEntry);
     }
 
     @Override
-    public void delivering(long number) {
-        delivery = number;
+    public void delivering(long newDeliveryNumber) {
+        deliveryNumber = newDeliveryNumber;
     }
 
-    private JsonObject newLine() {
-        var line = new JsonObject();
-        line.addProperty("host", self.toString());
-        if (delivery != 0) {
-            line.addProperty("delivery", delivery);
+    private JsonObject newLogEntry() {
+        var logEntry = new JsonObject();
+        logEntry.addProperty("host", hostName.toString());
+        if (deliveryNumber != 0) {
+            logEntry.addProperty("delivery", deliveryNumber);
         }
-        return line;
+        return logEntry;
     }
 
-    private void write(JsonObject line) {
-        var bytes = (StepValues.text(line) + "\n").getBytes(StandardCharsets.UTF_8);
+    private void write(JsonObject logEntry) {
+        var bytes = (StepLogJson.toEscapedText(logEntry) + "\n").getBytes(StandardCharsets.UTF_8);
         try {
-            output().write(bytes);
+            openedOutput().write(bytes);
         } catch (IOException e) {
             throw writeError(e);
         }
     }
 
     private UncheckedIOException writeError(IOException e) {
-        return new UncheckedIOException("cannot write the step log of " + self, e);
+        return new UncheckedIOException("cannot write the step log of " + hostName, e);
     }
 
     @Override

@@ -3,12 +3,12 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
 import dev.ironwright.runtime.internal.net.ConnectionRegistry;
-import dev.ironwright.runtime.internal.net.Datagrams;
 import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
-import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.Tls;
+import dev.ironwright.runtime.internal.net.UdpFrameChannel;
 
 import io.netty.channel.Channel;
 
@@ -32,35 +32,35 @@ import java.util.function.LongUnaryOperator;
 /// A [Transport] over TCP, whose I/O thread also runs the host loop.
 ///
 /// Each pair of servers shares one connection, opened by the server listed later in the
-/// configuration. Small frames can use UDP instead; see [Datagrams].
+/// configuration. Small frames can use UDP instead; see [UdpFrameChannel].
 public final class TcpTransport implements Transport, AutoCloseable {
 
     /// For internal use; this member is not public API.
     public static final int SERVER_FRAME = 1 << 28;
 
-    static final int CLIENT_FRAME = 1 << 24;
+    static final int MAX_CLIENT_FRAME_BYTES = 1 << 24;
     private static final int SEND_QUEUE_BYTES = 1 << 26;
     private static final int MAX_CONNECTIONS = 10_000;
-    private static final int IDLE_MILLIS = 10;
+    private static final int IDLE_TICK_MILLIS = 10;
 
     /// Further client connections use the I/O thread. For a few, the handoff only adds latency.
-    private static final int INLINE_CLIENTS = 8;
+    private static final int MAX_INLINE_CLIENTS = 8;
 
-    private final HostName self;
+    private final HostName localServer;
     private final List<HostName> servers;
     private final Greeting greeting;
     private final ConnectionRegistry registry;
     private final Endpoint endpoint;
     private final InetSocketAddress address;
-    private final Optional<Datagrams> datagrams;
+    private final Optional<UdpFrameChannel> datagrams;
     private final List<Connection> unflushedConnections = new ArrayList<>();
-    private final Map<HostName, String> problems = new TreeMap<>();
+    private final Map<HostName, String> errorsByServer = new TreeMap<>();
     private @Nullable Runner runner;
-    private @Nullable AdminService admin;
-    private boolean turnScheduled;
-    private boolean turnedSinceTick;
-    private boolean timerSet;
-    private long lostFrames;
+    private @Nullable AdminService adminService;
+    private boolean isTurnScheduled;
+    private boolean hasRunSinceTick;
+    private boolean isTimerSet;
+    private long lostFrameCount;
 
     /// The callbacks through which the transport's thread drives a host.
     ///
@@ -72,22 +72,24 @@ public final class TcpTransport implements Transport, AutoCloseable {
     public record Runner(
             Listener listener, LongUnaryOperator turn, Consumer<Throwable> onFailure) {}
 
-    private TcpTransport(HostName self, ClusterConfiguration configuration) throws IOException {
-        this.self = self;
+    private TcpTransport(HostName localServer, ClusterConfiguration configuration)
+            throws IOException {
+        this.localServer = localServer;
         servers = configuration.servers();
         greeting =
                 new Greeting(
-                        Greeting.Cluster.of(configuration),
-                        self,
+                        Greeting.ClusterIdentity.of(configuration),
+                        localServer,
                         1,
                         ThreadLocalRandom.current().nextLong());
-        registry = new ConnectionRegistry(self, servers);
-        endpoint = new Endpoint(self.toString(), Tls.of(configuration));
+        registry = new ConnectionRegistry(localServer, servers);
+        endpoint = new Endpoint(localServer.toString(), Tls.of(configuration));
         try {
-            address = endpoint.listen(configuration.address(self), this::accept);
+            address = endpoint.listen(configuration.address(localServer), this::accept);
             datagrams =
                     configuration.udp()
-                            ? Optional.of(new Datagrams(endpoint, address, this::receive))
+                            ? Optional.of(
+                                    new UdpFrameChannel(endpoint, address, this::deliverFrame))
                             : Optional.empty();
         } catch (IOException e) {
             endpoint.close();
@@ -98,9 +100,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Binds the server's address. Connections are rejected until [#start] is called.
     ///
     /// @throws IOException if the address or the certificates cannot be used
-    public static TcpTransport listen(HostName self, ClusterConfiguration configuration)
+    public static TcpTransport listen(HostName localServer, ClusterConfiguration configuration)
             throws IOException {
-        return new TcpTransport(self, configuration);
+        return new TcpTransport(localServer, configuration);
     }
 
     /// Returns the bound address, with the actual port if the configured one is 0.
@@ -109,42 +111,45 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     /// Connects to the peers at their configured addresses and starts running the host.
-    public void start(ClusterConfiguration configuration, Runner host) {
-        var precedingServers = servers.subList(0, servers.indexOf(self));
+    public void start(ClusterConfiguration configuration, Runner hostRunner) {
+        var precedingServers = servers.subList(0, servers.indexOf(localServer));
         endpoint.loop()
                 .execute(() -> {
-                    runner = host;
-                    datagrams.ifPresent(udp -> udp.start(configuration.hosts()));
+                    runner = hostRunner;
+                    datagrams.ifPresent(
+                            udpTransport -> udpTransport.setServerAddresses(configuration.hosts()));
                     precedingServers.forEach(server -> dial(server, configuration.address(server)));
-                    turn();
+                    startTurn();
                 });
         var _ =
                 endpoint.loop()
                         .scheduleAtFixedRate(
-                                this::turnWhenIdle,
-                                IDLE_MILLIS,
-                                IDLE_MILLIS,
+                                this::runTurnIfIdle,
+                                IDLE_TICK_MILLIS,
+                                IDLE_TICK_MILLIS,
                                 TimeUnit.MILLISECONDS);
     }
 
     /// Also serves administrative requests. Call it before [#start].
-    void administer(AdminService service) {
-        endpoint.loop().execute(() -> admin = service);
+    void attachAdminService(AdminService service) {
+        endpoint.loop().execute(() -> adminService = service);
     }
 
     private void dial(HostName server, InetSocketAddress serverAddress) {
         new Dialer(
                         endpoint,
                         serverAddress,
-                        channel -> new Connection(channel, new Owner(server), SEND_QUEUE_BYTES),
+                        channel ->
+                                new Connection(
+                                        channel, new ConnectionHandler(server), SEND_QUEUE_BYTES),
                         greeting,
-                        reason -> problems.put(server, reason))
+                        reason -> errorsByServer.put(server, reason))
                 .dial();
     }
 
     private Connection accept(Channel channel) {
-        var connection = new Connection(channel, new Owner(null), SEND_QUEUE_BYTES);
-        if (endpoint.connections() >= MAX_CONNECTIONS) {
+        var connection = new Connection(channel, new ConnectionHandler(null), SEND_QUEUE_BYTES);
+        if (endpoint.connectionCount() >= MAX_CONNECTIONS) {
             connection.close(CloseReason.TOO_MANY, "there are too many connections");
         }
         return connection;
@@ -153,71 +158,73 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Schedules one iteration of the host's event loop, to run after the pending network
     /// input has been read.
     private void scheduleTurn() {
-        if (!turnScheduled) {
-            turnScheduled = true;
-            endpoint.loop().execute(this::turn);
+        if (!isTurnScheduled) {
+            isTurnScheduled = true;
+            endpoint.loop().execute(this::startTurn);
         }
     }
 
-    private void turnWhenIdle() {
-        if (!turnedSinceTick) {
-            turn();
+    private void runTurnIfIdle() {
+        if (!hasRunSinceTick) {
+            startTurn();
         }
-        turnedSinceTick = false;
+        hasRunSinceTick = false;
     }
 
-    private void turn() {
-        turnScheduled = false;
-        turnedSinceTick = true;
+    private void startTurn() {
+        isTurnScheduled = false;
+        hasRunSinceTick = true;
         withRunner(this::runTurn);
     }
 
-    private void runTurn(Runner host) {
-        long delay = host.turn.applyAsLong(System.currentTimeMillis());
-        if (delay == 0 && !turnScheduled) {
-            turnScheduled = true;
+    private void runTurn(Runner hostRunner) {
+        long delayMillis = hostRunner.turn.applyAsLong(System.currentTimeMillis());
+        if (delayMillis == 0 && !isTurnScheduled) {
+            isTurnScheduled = true;
             // Scheduling the task, instead of executing it, lets pending network I/O run
             // first.
-            var _ = endpoint.loop().schedule(this::turn, 0, TimeUnit.NANOSECONDS);
-        } else if (delay > 0 && delay < IDLE_MILLIS && !timerSet) {
-            timerSet = true;
-            var _ = endpoint.loop().schedule(this::timerExpired, delay, TimeUnit.MILLISECONDS);
+            var _ = endpoint.loop().schedule(this::startTurn, 0, TimeUnit.NANOSECONDS);
+        } else if (delayMillis > 0 && delayMillis < IDLE_TICK_MILLIS && !isTimerSet) {
+            isTimerSet = true;
+            var _ =
+                    endpoint.loop()
+                            .schedule(this::onTimerExpired, delayMillis, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void timerExpired() {
-        timerSet = false;
-        turn();
+    private void onTimerExpired() {
+        isTimerSet = false;
+        startTurn();
     }
 
-    private void withRunner(Consumer<Runner> call) {
-        var host = runner;
-        if (host != null) {
+    private void withRunner(Consumer<Runner> action) {
+        var hostRunner = runner;
+        if (hostRunner != null) {
             try {
-                call.accept(host);
+                action.accept(hostRunner);
             } catch (RuntimeException | Error e) {
                 runner = null;
-                host.onFailure.accept(e);
+                hostRunner.onFailure.accept(e);
             }
         }
     }
 
     @Override
-    public void send(HostName to, byte[] frame) {
-        var connection = registry.find(to);
+    public void send(HostName destination, byte[] frame) {
+        var connection = registry.findConnection(destination);
         if (connection == null) {
-            lostFrames++;
+            lostFrameCount++;
             return;
         }
         if (datagrams.isPresent() && datagrams.get().send(connection, frame)) {
             return;
         }
-        if (!connection.isUnflushed()) {
+        if (!connection.needsFlush()) {
             unflushedConnections.add(connection);
         }
-        if (!connection.send(to.index(), frame)) {
-            lostFrames++;
-            if (to.role().equals(ConnectionRegistry.CLIENT)) {
+        if (!connection.send(destination.index(), frame)) {
+            lostFrameCount++;
+            if (destination.role().equals(ConnectionRegistry.CLIENT_ROLE)) {
                 connection.close(
                         CloseReason.TOO_SLOW, "the client is reading its responses too slowly");
             }
@@ -228,23 +235,23 @@ public final class TcpTransport implements Transport, AutoCloseable {
     public void flush() {
         unflushedConnections.forEach(Connection::flush);
         unflushedConnections.clear();
-        datagrams.ifPresent(Datagrams::flush);
+        datagrams.ifPresent(UdpFrameChannel::flush);
     }
 
     @Override
     public void wake() {
-        endpoint.loop().execute(this::turn);
+        endpoint.loop().execute(this::startTurn);
     }
 
     @Override
     public boolean isAwaitedBy(HostName client) {
-        var connection = registry.find(client);
+        var connection = registry.findConnection(client);
         return connection != null && !connection.repliesDisabled();
     }
 
     @Override
     public boolean isConnected(HostName client) {
-        return registry.find(client) != null;
+        return registry.findConnection(client) != null;
     }
 
     @Override
@@ -253,19 +260,21 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     /// Authenticates one of the server's connections and dispatches its frames.
-    private final class Owner implements Connection.Owner {
+    private final class ConnectionHandler implements Connection.EventHandler {
 
         /// The server that this one dialed, or null for an inbound connection.
         private final @Nullable HostName dialedServer;
 
-        Owner(@Nullable HostName dialedServer) {
+        ConnectionHandler(@Nullable HostName dialedServer) {
             this.dialedServer = dialedServer;
         }
 
         @Override
-        public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
+        public int onGreeting(Connection connection, Greeting peerGreeting)
+                throws PeerRejectedException {
             if (runner == null) {
-                throw new RefusedException(CloseReason.HERE, self + " has not started yet");
+                throw new PeerRejectedException(
+                        CloseReason.HERE, localServer + " has not started yet");
             }
             greeting.checkSameCluster(peerGreeting);
             if (dialedServer != null) {
@@ -273,69 +282,72 @@ public final class TcpTransport implements Transport, AutoCloseable {
             }
             registry.register(connection, peerGreeting);
             if (dialedServer == null) {
-                connection.send(0, greeting.bytes());
+                connection.send(0, greeting.encode());
                 connection.flush();
             }
-            if (peerGreeting.host().role().equals(ConnectionRegistry.CLIENT)) {
-                if (registry.clients() > INLINE_CLIENTS) {
-                    endpoint.offload(connection);
+            if (peerGreeting.sender().role().equals(ConnectionRegistry.CLIENT_ROLE)) {
+                if (registry.clientConnectionCount() > MAX_INLINE_CLIENTS) {
+                    endpoint.offloadSocketIo(connection);
                 }
-                return CLIENT_FRAME;
+                return MAX_CLIENT_FRAME_BYTES;
             }
-            problems.remove(peerGreeting.host());
-            datagrams.ifPresent(udp -> udp.add(connection, peerGreeting.host()));
-            withRunner(host -> host.listener.connected(peerGreeting.host()));
+            errorsByServer.remove(peerGreeting.sender());
+            datagrams.ifPresent(
+                    udpTransport -> udpTransport.addRoute(connection, peerGreeting.sender()));
+            withRunner(hostRunner -> hostRunner.listener.connected(peerGreeting.sender()));
             scheduleTurn();
             return SERVER_FRAME;
         }
 
         @Override
-        public void received(Connection connection, int client, byte[] frame)
-                throws RefusedException {
-            var service = admin;
-            if (client == AdminService.CHANNEL && service != null) {
-                withRunner(_ -> service.received(connection, frame));
+        public void onFrame(Connection connection, int clientNumber, byte[] frame)
+                throws PeerRejectedException {
+            var service = adminService;
+            if (clientNumber == AdminService.ADMIN_CHANNEL_ID && service != null) {
+                withRunner(_ -> service.onRequest(connection, frame));
                 return;
             }
-            var source = source(connection, client);
-            if (client == Datagrams.CONTROL) {
+            var sender = senderOf(connection, clientNumber);
+            if (clientNumber == UdpFrameChannel.CONTROL_CLIENT_ID) {
                 if (datagrams.isPresent()) {
-                    datagrams.get().receiveControl(connection, frame);
+                    datagrams.get().receiveControlFrame(connection, frame);
                 }
                 return;
             }
-            receive(source, frame);
+            deliverFrame(sender, frame);
         }
 
-        private HostName source(Connection connection, int client) throws RefusedException {
-            var peer = connection.peer();
-            if (peer == null || !peer.host().role().equals(ConnectionRegistry.CLIENT)) {
-                return peer == null ? self : peer.host();
+        private HostName senderOf(Connection connection, int clientNumber)
+                throws PeerRejectedException {
+            var peerGreeting = connection.peerGreeting();
+            if (peerGreeting == null
+                    || !peerGreeting.sender().role().equals(ConnectionRegistry.CLIENT_ROLE)) {
+                return peerGreeting == null ? localServer : peerGreeting.sender();
             }
-            if (!ConnectionRegistry.owns(peer, client)) {
-                throw new RefusedException(
+            if (!ConnectionRegistry.ownsClientId(peerGreeting, clientNumber)) {
+                throw new PeerRejectedException(
                         CloseReason.WRONG_NAME,
                         "a client used a session name that it had not reserved");
             }
-            return new HostName(ConnectionRegistry.CLIENT, client);
+            return new HostName(ConnectionRegistry.CLIENT_ROLE, clientNumber);
         }
 
         @Override
-        public void closed(Connection connection, CloseReason reason, String detail) {
+        public void onClosed(Connection connection, CloseReason reason, String detail) {
             registry.unregister(connection);
-            datagrams.ifPresent(udp -> udp.remove(connection));
-            endpoint.count(reason);
-            if (admin != null && runner != null) {
-                admin.closed(connection, reason, detail);
+            datagrams.ifPresent(udpTransport -> udpTransport.removeRoute(connection));
+            endpoint.countClose(reason);
+            if (adminService != null && runner != null) {
+                adminService.onClosed(connection, reason, detail);
             }
             if (dialedServer != null) {
-                problems.put(dialedServer, detail);
+                errorsByServer.put(dialedServer, detail);
             }
         }
     }
 
-    private void receive(HostName source, byte[] frame) {
-        withRunner(host -> host.listener.received(source, frame));
+    private void deliverFrame(HostName sender, byte[] frame) {
+        withRunner(hostRunner -> hostRunner.listener.received(sender, frame));
         scheduleTurn();
     }
 
@@ -348,15 +360,15 @@ public final class TcpTransport implements Transport, AutoCloseable {
     public Map<String, Object> status() {
         var status = new LinkedHashMap<String, Object>();
         for (var server : servers) {
-            if (!server.equals(self)) {
-                var problem = problems.getOrDefault(server, "not connected");
+            if (!server.equals(localServer)) {
+                var problem = errorsByServer.getOrDefault(server, "not connected");
                 status.put(server.toString(), registry.isConnected(server) ? "connected" : problem);
             }
         }
-        status.put("clients", registry.clients());
-        status.put("lostFrames", lostFrames);
+        status.put("clients", registry.clientConnectionCount());
+        status.put("lostFrames", lostFrameCount);
         status.put("closed", endpoint.closeCounts());
-        datagrams.ifPresent(udp -> status.put("datagrams", udp.status()));
+        datagrams.ifPresent(udpTransport -> status.put("datagrams", udpTransport.status()));
         return status;
     }
 

@@ -7,7 +7,7 @@ package dev.ironwright.runtime;
 public interface Transport {
 
     /// Queues a frame, or drops it if there is no connection.
-    void send(HostName to, byte[] frame);
+    void send(HostName destination, byte[] frame);
 
     /// Transmits the queued frames.
     void flush();
@@ -38,6 +38,6 @@ public interface Transport {
         void connected(HostName peer);
 
         /// Handles a frame whose source the transport has verified.
-        void received(HostName source, byte[] frame);
+        void received(HostName sender, byte[] frame);
     }
 }

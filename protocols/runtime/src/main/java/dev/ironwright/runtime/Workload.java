@@ -24,19 +24,19 @@ public interface Workload {
 
     /// Returns a workload of gets and puts on uniformly random keys.
     ///
-    /// @param keys the number of distinct keys
+    /// @param keyCount the number of distinct keys
     /// @param valueBytes the size of each value
-    /// @param gets the fraction of requests that are gets, from 0 to 1
-    static Workload keyValue(Store store, int keys, int valueBytes, double gets) {
-        if (keys < 1 || valueBytes < 0 || !(gets >= 0 && gets <= 1)) {
+    /// @param getFraction the fraction of requests that are gets, from 0 to 1
+    static Workload keyValue(Store store, int keyCount, int valueBytes, double getFraction) {
+        if (keyCount < 1 || valueBytes < 0 || !(getFraction >= 0 && getFraction <= 1)) {
             throw new IllegalArgumentException(
                     ("invalid workload: keys (%d) must be positive, valueBytes (%d)"
                                     + " non-negative, and gets (%s) from 0 to 1")
-                            .formatted(keys, valueBytes, gets));
+                            .formatted(keyCount, valueBytes, getFraction));
         }
         return random -> {
-            var key = "key%d".formatted(random.nextInt(keys)).getBytes(StandardCharsets.UTF_8);
-            if (random.nextDouble() < gets) {
+            var key = "key%d".formatted(random.nextInt(keyCount)).getBytes(StandardCharsets.UTF_8);
+            if (random.nextDouble() < getFraction) {
                 return store.get(key);
             }
             var value = new byte[valueBytes];

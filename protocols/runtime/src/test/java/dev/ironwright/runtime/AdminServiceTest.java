@@ -42,10 +42,10 @@ class AdminServiceTest {
             awaitHealthy(cluster.configuration());
             try (var admin =
                     new AdminConnection(cluster.configuration(), cluster.server(0), TIMEOUT)) {
-                admin.send(new byte[] {AdminService.PAUSE});
+                admin.send(new byte[] {AdminService.OP_PAUSE});
                 assertEquals(0, admin.receive().length);
                 assertEquals(3, client.ask(new byte[3], TIMEOUT).length);
-                admin.send(new byte[] {AdminService.CAPTURE});
+                admin.send(new byte[] {AdminService.OP_CAPTURE});
                 assertEquals(
                         "replica0: the pause has expired. Try again.",
                         assertThrows(IOException.class, admin::receive).getMessage());

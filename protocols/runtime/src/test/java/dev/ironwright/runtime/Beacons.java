@@ -50,9 +50,9 @@ final class Beacons implements HostCode {
             throws IOException {
         var beacon = new Beacon(self, hosts);
         var in = new ByteReader(ByteBuffer.wrap(state));
-        beacon.next = in.readNumber();
+        beacon.next = in.readVarLong();
         for (int i = 0; i < hosts.size(); i++) {
-            beacon.latest[i] = in.readNumber();
+            beacon.latest[i] = in.readVarLong();
         }
         return beacon;
     }
@@ -124,8 +124,8 @@ final class Beacons implements HostCode {
             long nextBroadcast = next;
             var knownCounters = latest.clone();
             return () -> {
-                var out = new ByteWriter(32).putNumber(nextBroadcast);
-                Arrays.stream(knownCounters).forEach(out::putNumber);
+                var out = new ByteWriter(32).putVarLong(nextBroadcast);
+                Arrays.stream(knownCounters).forEach(out::putVarLong);
                 return out.finish();
             };
         }

@@ -132,7 +132,7 @@ final class ClientTest {
 
     private static long requests(LocalCluster cluster) {
         try {
-            var state = (Map<?, ?>) cluster.running(0).status().get("state");
+            var state = (Map<?, ?>) cluster.running(0).statusFields().get("state");
             return Long.parseLong(String.valueOf(state.get("requests")));
         } catch (ExecutionException | InterruptedException | TimeoutException e) {
             throw new AssertionError(e);
@@ -150,10 +150,10 @@ final class ClientTest {
         var sent = new ArrayList<Host.Sent>();
         var tracker =
                 new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
-        tracker.start(
+        tracker.startRequest(
                 new RequestTracker.PendingRequest(new byte[bytes], new CompletableFuture<>()), 0);
         for (int millis = 0; millis < 60_000; millis += 25) {
-            tracker.tick(millis * 1_000_000L);
+            tracker.retransmitIfOverdue(millis * 1_000_000L);
         }
         return sent.size() - 1;
     }
@@ -165,13 +165,13 @@ final class ClientTest {
         var tracker =
                 new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
         var answer = new CompletableFuture<byte[]>();
-        tracker.start(new RequestTracker.PendingRequest(new byte[1], answer), 0);
-        tracker.tick(TIMEOUT.toNanos());
+        tracker.startRequest(new RequestTracker.PendingRequest(new byte[1], answer), 0);
+        tracker.retransmitIfOverdue(TIMEOUT.toNanos());
         assertEquals(2, sent.size());
         answer.cancel(false);
-        tracker.tick(2 * TIMEOUT.toNanos());
-        tracker.disconnected(server, 2 * TIMEOUT.toNanos());
-        tracker.connected(server);
+        tracker.retransmitIfOverdue(2 * TIMEOUT.toNanos());
+        tracker.onDisconnected(server, 2 * TIMEOUT.toNanos());
+        tracker.onConnected(server);
         assertEquals(2, sent.size());
     }
 }

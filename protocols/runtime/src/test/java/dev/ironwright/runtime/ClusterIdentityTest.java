@@ -26,8 +26,8 @@ class ClusterIdentityTest {
     private void recover(String cluster) throws IOException {
         var servers = IntStream.range(0, 3).mapToObj(i -> new HostName("replica", i)).toList();
         var setup = new HostSetup(new ReplicatedLog(), servers.getFirst(), servers, Map.of());
-        try (var journal = DiskJournal.open(folder, setup.identity(cluster))) {
-            journal.replay(new DurableHost(setup).replay());
+        try (var journal = DiskJournal.open(folder, setup.identityInCluster(cluster))) {
+            journal.replay(new DurableHost(setup).journalReplayer());
         }
     }
 
@@ -47,9 +47,9 @@ class ClusterIdentityTest {
 
     @Test
     void peerBelongsToAnotherClusterIfNoMemberIdMatches() {
-        assertTrue(members(1L, 2L, 0L).isForeign(members(7L, 8L, 9L)));
-        assertFalse(members(1L, 2L, 3L).isForeign(members(0L, 2L, 9L)));
-        assertFalse(members(1L, 2L, 3L).isForeign(members(0L, 0L, 9L)));
-        assertFalse(members(1L, 2L, 0L, 0L).isForeign(members(0L, 0L, 3L, 4L)));
+        assertTrue(members(1L, 2L, 0L).isFromOtherCluster(members(7L, 8L, 9L)));
+        assertFalse(members(1L, 2L, 3L).isFromOtherCluster(members(0L, 2L, 9L)));
+        assertFalse(members(1L, 2L, 3L).isFromOtherCluster(members(0L, 0L, 9L)));
+        assertFalse(members(1L, 2L, 0L, 0L).isFromOtherCluster(members(0L, 0L, 3L, 4L)));
     }
 }

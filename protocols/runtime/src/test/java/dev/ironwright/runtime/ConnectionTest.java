@@ -25,7 +25,7 @@ final class ConnectionTest {
     private final Side server = new Side();
 
     /// One end of a connection, without a network.
-    private static final class Side implements Connection.Owner {
+    private static final class Side implements Connection.EventHandler {
 
         private final EmbeddedChannel channel = new EmbeddedChannel();
         private final Connection connection = new Connection(channel, this, 1 << 20);
@@ -48,23 +48,23 @@ final class ConnectionTest {
         }
 
         @Override
-        public int greeted(Connection peerConnection, Greeting hello) {
+        public int onGreeting(Connection peerConnection, Greeting hello) {
             return 100;
         }
 
         @Override
-        public void received(Connection from, int number, byte[] frame) {
+        public void onFrame(Connection from, int number, byte[] frame) {
             received++;
         }
 
         @Override
-        public void closed(Connection peerConnection, CloseReason reason, String detail) {}
+        public void onClosed(Connection peerConnection, CloseReason reason, String detail) {}
     }
 
     @BeforeEach
     void greet() {
-        var cluster = new Greeting.Cluster("test", "echo", "[]", Map.of());
-        var hello = new Greeting(cluster, new HostName("client", 0), 1, 1).bytes();
+        var cluster = new Greeting.ClusterIdentity("test", "echo", "[]", Map.of());
+        var hello = new Greeting(cluster, new HostName("client", 0), 1, 1).encode();
         client.send(hello, server);
         server.send(hello, client);
     }

@@ -127,7 +127,7 @@ public final class LocalCluster implements AutoCloseable {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
-                return ((Map<?, ?>) running(index).status().get("network")).get(name);
+                return ((Map<?, ?>) running(index).statusFields().get("network")).get(name);
             } catch (TimeoutException e) {
                 if (System.nanoTime() > end) {
                     throw new AssertionError("a server does not answer", e);

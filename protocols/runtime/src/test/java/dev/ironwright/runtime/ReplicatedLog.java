@@ -57,9 +57,9 @@ final class ReplicatedLog implements HostCode {
         var replica = new Replica(self, hosts);
         var in = new ByteReader(ByteBuffer.wrap(state));
         for (int i = 0; i < hosts.size(); i++) {
-            replica.lengths[i] = in.readInt();
+            replica.lengths[i] = in.readVarInt();
         }
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = in.readVarInt(); left > 0; left--) {
             replica.append(readEntry(in));
         }
         return replica;
@@ -72,11 +72,11 @@ final class ReplicatedLog implements HostCode {
     }
 
     private static void writeEntry(ByteWriter out, Entry entry) {
-        out.putName(entry.client).putNumber(entry.number).putBytes(entry.text.getBytes(UTF_8));
+        out.putHostName(entry.client).putVarLong(entry.number).putBytes(entry.text.getBytes(UTF_8));
     }
 
     private static Entry readEntry(ByteReader in) throws IOException {
-        return new Entry(in.readName(), in.readNumber(), new String(in.readBytes(), UTF_8));
+        return new Entry(in.readHostName(), in.readVarLong(), new String(in.readBytes(), UTF_8));
     }
 
     /// A client session that sends every request to the leader.
@@ -97,7 +97,7 @@ final class ReplicatedLog implements HostCode {
         @Override
         public List<Host.Sent> ask(byte[] next) {
             number++;
-            request = new ByteWriter(16).putNumber(number).putBytes(next).finish();
+            request = new ByteWriter(16).putVarLong(number).putBytes(next).finish();
             return askAgain();
         }
 
@@ -111,7 +111,7 @@ final class ReplicatedLog implements HostCode {
         public Heard hear(HostName source, byte[] message) {
             try {
                 var in = new ByteReader(ByteBuffer.wrap(message));
-                return in.readNumber() == number
+                return in.readVarLong() == number
                         ? new Heard(Optional.of(in.readBytes()), List.of())
                         : new Heard(Optional.empty(), List.of());
             } catch (IOException e) {
@@ -161,12 +161,12 @@ final class ReplicatedLog implements HostCode {
             try {
                 if (!hosts.contains(source)) {
                     var entry =
-                            new Entry(source, in.readNumber(), new String(in.readBytes(), UTF_8));
+                            new Entry(source, in.readVarLong(), new String(in.readBytes(), UTF_8));
                     return request(entry);
                 }
-                return switch (in.read()) {
-                    case APPEND -> appendFromLeader(in.readInt(), readEntry(in));
-                    case APPENDED -> receiveProgress(hosts.indexOf(source), in.readInt());
+                return switch (in.readUnsignedByte()) {
+                    case APPEND -> appendFromLeader(in.readVarInt(), readEntry(in));
+                    case APPENDED -> receiveProgress(hosts.indexOf(source), in.readVarInt());
                     default -> Reception.MALFORMED;
                 };
             } catch (IOException _) {
@@ -179,7 +179,7 @@ final class ReplicatedLog implements HostCode {
             if (index != null && log.get(index).number >= entry.number) {
                 return answer(index) ? Reception.TAKEN : Reception.SKIPPED;
             }
-            var message = new ByteWriter(32).put(APPEND).putNumber(log.size());
+            var message = new ByteWriter(32).put(APPEND).putVarLong(log.size());
             writeEntry(message, entry);
             append(entry);
             for (var host : hosts) {
@@ -199,7 +199,7 @@ final class ReplicatedLog implements HostCode {
                     new Sent(
                             entry.client,
                             new ByteWriter(16)
-                                    .putNumber(entry.number)
+                                    .putVarLong(entry.number)
                                     .putBytes(Integer.toString(index).getBytes(UTF_8))
                                     .finish()));
             return true;
@@ -213,7 +213,8 @@ final class ReplicatedLog implements HostCode {
             }
             append(entry);
             for (var host : hosts) {
-                sent.add(new Sent(host, new ByteWriter(8).put(APPENDED).putNumber(index).finish()));
+                sent.add(
+                        new Sent(host, new ByteWriter(8).put(APPENDED).putVarLong(index).finish()));
             }
             return Reception.TAKEN;
         }
@@ -254,9 +255,9 @@ final class ReplicatedLog implements HostCode {
             return () -> {
                 var out = new ByteWriter(64);
                 for (int length : knownLengths) {
-                    out.putNumber(length);
+                    out.putVarLong(length);
                 }
-                out.putNumber(entries.size());
+                out.putVarLong(entries.size());
                 entries.forEach(entry -> writeEntry(out, entry));
                 return out.finish();
             };

@@ -56,7 +56,7 @@ class ServerProcessesTest {
             var arguments = new ArrayList<>(command());
             arguments.addAll(List.of("--host", FIRST.toString()));
             arguments.addAll(List.of("--config", folder.resolve("cluster.conf").toString()));
-            arguments.addAll(List.of(Server.ENDS_WITH_INPUT, "true"));
+            arguments.addAll(List.of(Server.EXIT_ON_EOF_OPTION, "true"));
             var server = new ProcessBuilder(arguments).start();
             try (var out = server.inputReader()) {
                 assertTrue(out.readLine().contains("listens on"));

@@ -149,7 +149,7 @@ final class TlsTest {
                 for (int i = 0; i < 12; i++) {
                     var request = new byte[i < 10 ? 10 : 3_000_000];
                     Seeds.random(i).nextBytes(request);
-                    assertArrayEquals(request, first.newSibling().ask(request, TIMEOUT));
+                    assertArrayEquals(request, first.newSiblingClient().ask(request, TIMEOUT));
                 }
             }
             LocalCluster.await(
@@ -172,9 +172,11 @@ final class TlsTest {
                 assertEquals(
                         "replica0: a client certificate does not permit this. Use a server's"
                                 + " configuration file.",
-                        assertThrows(IOException.class, () -> outsider.capture(Map.of()))
+                        assertThrows(
+                                        IOException.class,
+                                        () -> outsider.captureServerImages(Map.of()))
                                 .getMessage());
-                assertEquals(2, operator.capture(Map.of()).size());
+                assertEquals(2, operator.captureServerImages(Map.of()).size());
             }
         }
     }

@@ -71,42 +71,47 @@ public record History(List<Client> clients) {
     }
 
     /// Returns an empty history for the given number of clients.
-    public static History of(int clients) {
-        return new History(Collections.nCopies(clients, new Client(List.of(), Optional.empty())));
+    public static History of(int clientCount) {
+        return new History(
+                Collections.nCopies(clientCount, new Client(List.of(), Optional.empty())));
     }
 
     /// Returns the history after this client invokes an operation.
     ///
     /// While an operation is pending, an equal call is a retry and changes nothing. A different
     /// call first [abandons][#abandoned] the pending operation.
-    public History invoked(int client, Object call) {
-        var clientHistory = client(client);
+    public History invoked(int clientIndex, Object call) {
+        var clientHistory = clientAt(clientIndex);
         if (clientHistory.pending.isPresent()) {
             return clientHistory.pending.get().call.equals(call)
                     ? this
-                    : abandoned(client).invoked(client, call);
+                    : abandoned(clientIndex).invoked(clientIndex, call);
         }
         var completedCounts =
                 IntStream.range(0, clients.size())
-                        .mapToObj(other -> other == client ? 0 : clients.get(other).done.size())
+                        .mapToObj(otherClientIndex ->
+                                otherClientIndex == clientIndex
+                                        ? 0
+                                        : clients.get(otherClientIndex).done.size())
                         .toList();
-        return with(
-                client,
+        return withClientHistory(
+                clientIndex,
                 new Client(
                         clientHistory.done,
                         Optional.of(new Operation(call, Optional.empty(), completedCounts))));
     }
 
     /// Returns the history after the client's pending operation, if any, returns `result`.
-    public History returned(int client, Object result) {
-        var clientHistory = client(client);
+    public History returned(int clientIndex, Object result) {
+        var clientHistory = clientAt(clientIndex);
         if (clientHistory.pending.isEmpty()) {
             return this;
         }
-        var pending = clientHistory.pending.get();
-        var completedOperation = new Operation(pending.call, Optional.of(result), pending.before);
-        return with(
-                client,
+        var pendingOperation = clientHistory.pending.get();
+        var completedOperation =
+                new Operation(pendingOperation.call, Optional.of(result), pendingOperation.before);
+        return withClientHistory(
+                clientIndex,
                 new Client(
                         ImmutableList.<Operation>builder()
                                 .addAll(clientHistory.done)
@@ -118,65 +123,72 @@ public record History(List<Client> clients) {
     /// Returns the history after this client gives up on its pending operation, if it has one.
     ///
     /// The operation may take effect at any time after its invocation, or never.
-    public History abandoned(int client) {
-        return returned(client, Abandoned.ABANDONED);
+    public History abandoned(int clientIndex) {
+        return returned(clientIndex, Abandoned.ABANDONED);
     }
 
     /// Returns an event that could have been the most recent one, or empty for an empty
     /// history.
     public Optional<Event> last() {
-        for (int client = 0; client < clients.size(); client++) {
-            var clientHistory = clients.get(client);
+        for (int clientIndex = 0; clientIndex < clients.size(); clientIndex++) {
+            var clientHistory = clients.get(clientIndex);
             if (clientHistory.pending.isPresent()
-                    && isInvokedAfterAllReturns(client, clientHistory.pending.get())) {
-                return Optional.of(new Event.Invoked(client, clientHistory.pending.get().call));
+                    && isInvokedAfterAllReturns(clientIndex, clientHistory.pending.get())) {
+                return Optional.of(
+                        new Event.Invoked(clientIndex, clientHistory.pending.get().call));
             }
         }
-        for (int client = 0; client < clients.size(); client++) {
-            var clientHistory = clients.get(client);
+        for (int clientIndex = 0; clientIndex < clients.size(); clientIndex++) {
+            var clientHistory = clients.get(clientIndex);
             if (clientHistory.pending.isEmpty()
                     && !clientHistory.done.isEmpty()
-                    && hasNoLaterInvocation(client)) {
+                    && hasNoLaterInvocation(clientIndex)) {
                 var lastOperation = clientHistory.done.getLast();
                 return Optional.of(
                         new Event.Returned(
-                                client, lastOperation.call, lastOperation.result.orElseThrow()));
+                                clientIndex,
+                                lastOperation.call,
+                                lastOperation.result.orElseThrow()));
             }
         }
         return Optional.empty();
     }
 
-    private boolean isInvokedAfterAllReturns(int client, Operation pending) {
+    private boolean isInvokedAfterAllReturns(int clientIndex, Operation pendingOperation) {
         return IntStream.range(0, clients.size())
-                .filter(other -> other != client)
-                .allMatch(other -> pending.before.get(other) == clients.get(other).done.size());
+                .filter(otherClientIndex -> otherClientIndex != clientIndex)
+                .allMatch(otherClientIndex ->
+                        pendingOperation.before.get(otherClientIndex)
+                                == clients.get(otherClientIndex).done.size());
     }
 
     /// Returns true if no other client invoked an operation after this client's last operation
     /// returned.
-    private boolean hasNoLaterInvocation(int client) {
-        int completedCount = clients.get(client).done.size();
+    private boolean hasNoLaterInvocation(int clientIndex) {
+        int completedCount = clients.get(clientIndex).done.size();
         return IntStream.range(0, clients.size())
-                .filter(other -> other != client)
-                .allMatch(other ->
-                        clients.get(other).all().stream()
-                                .allMatch(it -> it.before.get(client) < completedCount));
+                .filter(otherClientIndex -> otherClientIndex != clientIndex)
+                .allMatch(otherClientIndex ->
+                        clients.get(otherClientIndex).all().stream()
+                                .allMatch(it -> it.before.get(clientIndex) < completedCount));
     }
 
     /// Returns this history without its [#last] event.
     public History withoutLast() {
         return switch (last().orElseThrow()) {
-            case Event.Invoked(int client, var _) ->
-                    with(client, new Client(clients.get(client).done, Optional.empty()));
-            case Event.Returned(int client, var call, var _) -> {
-                var completedOperations = clients.get(client).done;
-                var reopened =
+            case Event.Invoked(int clientIndex, var _) ->
+                    withClientHistory(
+                            clientIndex,
+                            new Client(clients.get(clientIndex).done, Optional.empty()));
+            case Event.Returned(int clientIndex, var call, var _) -> {
+                var completedOperations = clients.get(clientIndex).done;
+                var reopenedOperation =
                         new Operation(call, Optional.empty(), completedOperations.getLast().before);
-                yield with(
-                        client,
+                yield withClientHistory(
+                        clientIndex,
                         new Client(
                                 completedOperations.subList(0, completedOperations.size() - 1),
-                                Optional.of(reopened)));
+                                Optional.of(reopenedOperation)));
             }
         };
     }
@@ -194,7 +206,7 @@ public record History(List<Client> clients) {
         return events.reversed();
     }
 
-    private Client client(int index) {
+    private Client clientAt(int index) {
         if (index < 0 || index >= clients.size()) {
             throw new IndexOutOfBoundsException(
                     ("client %d is out of range for History.of(%d); number clients from 0,"
@@ -204,9 +216,9 @@ public record History(List<Client> clients) {
         return clients.get(index);
     }
 
-    private History with(int client, Client clientHistory) {
+    private History withClientHistory(int clientIndex, Client clientHistory) {
         var updatedClients = new ArrayList<>(clients);
-        updatedClients.set(client, clientHistory);
+        updatedClients.set(clientIndex, clientHistory);
         return new History(updatedClients);
     }
 

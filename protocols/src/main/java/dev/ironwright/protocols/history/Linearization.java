@@ -22,27 +22,31 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
 
     /// A node of the linearization search.
     ///
-    /// @param state the state of the sequential specification
+    /// @param specificationState the state of the sequential specification
     /// @param executionCounts the execution count of each operation, by client and index
-    /// @param matched the number of operations of each client whose result has been matched
-    private record Node(Object state, List<List<Integer>> executionCounts, List<Integer> matched) {}
+    /// @param matchedCounts the number of operations of each client whose result has been matched
+    private record SearchNode(
+            Object specificationState,
+            List<List<Integer>> executionCounts,
+            List<Integer> matchedCounts) {}
 
     /// Returns a linearization of the history, if one exists.
     public Optional<List<Execution>> order(History history) {
-        return new Search(history).from(start(history), ImmutableList.of());
+        return new LinearizationSearch(history)
+                .findLinearizationFrom(initialNode(history), ImmutableList.of());
     }
 
     /// Returns the results of a client's pending operation that keep the history linearizable.
-    public Set<Object> results(History history, int client) {
-        var search = new Search(history);
+    public Set<Object> results(History history, int clientIndex) {
+        var search = new LinearizationSearch(history);
         var attemptedResults = new LinkedHashSet<Object>();
-        search.collect(start(history), client, attemptedResults);
-        attemptedResults.removeIf(result -> order(history.returned(client, result)).isEmpty());
+        search.collectPendingResults(initialNode(history), clientIndex, attemptedResults);
+        attemptedResults.removeIf(result -> order(history.returned(clientIndex, result)).isEmpty());
         return attemptedResults;
     }
 
-    private Node start(History history) {
-        return new Node(
+    private SearchNode initialNode(History history) {
+        return new SearchNode(
                 specification.initial(),
                 history.clients().stream()
                         .map(client -> Collections.nCopies(client.all().size(), 0))
@@ -50,15 +54,16 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
                 history.clients().stream().map(client -> skipAbandoned(client, 0)).toList());
     }
 
-    /// Returns the index of the client's first operation at or after `start` that was not
+    /// Returns the index of the client's first operation at or after `startIndex` that was not
     /// abandoned. Abandoned operations have no result, so later operations need not wait for
     /// them.
-    private static int skipAbandoned(History.Client client, int start) {
-        int index = start;
-        while (index < client.done().size() && client.done().get(index).isAbandoned()) {
-            index++;
+    private static int skipAbandoned(History.Client client, int startIndex) {
+        int operationIndex = startIndex;
+        while (operationIndex < client.done().size()
+                && client.done().get(operationIndex).isAbandoned()) {
+            operationIndex++;
         }
-        return index;
+        return operationIndex;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -67,16 +72,17 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
     }
 
     /// A depth-first search over orders of operations that visits each node once.
-    private final class Search {
+    private final class LinearizationSearch {
 
         private final History history;
-        private final Set<Node> visitedNodes = new HashSet<>();
+        private final Set<SearchNode> visitedNodes = new HashSet<>();
 
-        Search(History history) {
+        LinearizationSearch(History history) {
             this.history = history;
         }
 
-        Optional<List<Execution>> from(Node node, ImmutableList<Execution> prefix) {
+        Optional<List<Execution>> findLinearizationFrom(
+                SearchNode node, ImmutableList<Execution> prefix) {
             if (isComplete(node)) {
                 return Optional.of(prefix);
             }
@@ -86,7 +92,8 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
             for (var execution : enabledExecutions(node)) {
                 var extendedPrefix =
                         ImmutableList.<Execution>builder().addAll(prefix).add(execution).build();
-                var linearization = from(successor(node, execution), extendedPrefix);
+                var linearization =
+                        findLinearizationFrom(successor(node, execution), extendedPrefix);
                 if (linearization.isPresent()) {
                     return linearization;
                 }
@@ -95,71 +102,83 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
         }
 
         /// Adds whatever executions of the pending operation of a client give.
-        void collect(Node node, int client, Set<Object> results) {
+        void collectPendingResults(SearchNode node, int clientIndex, Set<Object> results) {
             if (!visitedNodes.add(node)) {
                 return;
             }
-            int pending = history.clients().get(client).done().size();
+            int pendingIndex = history.clients().get(clientIndex).done().size();
             for (var execution : enabledExecutions(node)) {
-                if (execution.client == client && execution.index == pending) {
+                if (execution.client == clientIndex && execution.index == pendingIndex) {
                     results.add(execution.result);
                 }
-                collect(successor(node, execution), client, results);
+                collectPendingResults(successor(node, execution), clientIndex, results);
             }
         }
 
-        private boolean isComplete(Node node) {
-            for (int client = 0; client < node.matched.size(); client++) {
-                if (node.matched.get(client) < history.clients().get(client).done().size()) {
+        private boolean isComplete(SearchNode node) {
+            for (int clientIndex = 0; clientIndex < node.matchedCounts.size(); clientIndex++) {
+                if (node.matchedCounts.get(clientIndex)
+                        < history.clients().get(clientIndex).done().size()) {
                     return false;
                 }
             }
             return true;
         }
 
-        private List<Execution> enabledExecutions(Node node) {
-            var enabled = new ArrayList<Execution>();
-            for (int client = 0; client < history.clients().size(); client++) {
-                var operations = history.clients().get(client).all();
-                int lastIndex = Math.min(node.matched.get(client), operations.size() - 1);
-                for (int index = 0; index <= lastIndex; index++) {
-                    var operation = operations.get(index);
-                    boolean mayExecute = node.executionCounts.get(client).get(index) < executions;
-                    if (mayExecute && allMatched(operation.before(), node.matched)) {
-                        var response = execute(node.state, operation.call());
-                        enabled.add(
-                                new Execution(client, index, operation.call(), response.result()));
+        private List<Execution> enabledExecutions(SearchNode node) {
+            var enabledExecutions = new ArrayList<Execution>();
+            for (int clientIndex = 0; clientIndex < history.clients().size(); clientIndex++) {
+                var operations = history.clients().get(clientIndex).all();
+                int lastOperationIndex =
+                        Math.min(node.matchedCounts.get(clientIndex), operations.size() - 1);
+                for (int operationIndex = 0;
+                        operationIndex <= lastOperationIndex;
+                        operationIndex++) {
+                    var operation = operations.get(operationIndex);
+                    boolean mayExecute =
+                            node.executionCounts.get(clientIndex).get(operationIndex) < executions;
+                    if (mayExecute
+                            && arePredecessorsMatched(operation.before(), node.matchedCounts)) {
+                        var response = execute(node.specificationState, operation.call());
+                        enabledExecutions.add(
+                                new Execution(
+                                        clientIndex,
+                                        operationIndex,
+                                        operation.call(),
+                                        response.result()));
                     }
                 }
             }
-            return enabled;
+            return enabledExecutions;
         }
 
-        private static boolean allMatched(List<Integer> before, List<Integer> matched) {
-            for (int client = 0; client < before.size(); client++) {
-                if (matched.get(client) < before.get(client)) {
+        private static boolean arePredecessorsMatched(
+                List<Integer> predecessorCounts, List<Integer> matchedCounts) {
+            for (int clientIndex = 0; clientIndex < predecessorCounts.size(); clientIndex++) {
+                if (matchedCounts.get(clientIndex) < predecessorCounts.get(clientIndex)) {
                     return false;
                 }
             }
             return true;
         }
 
-        private Node successor(Node node, Execution execution) {
+        private SearchNode successor(SearchNode node, Execution execution) {
             var operation = history.clients().get(execution.client).all().get(execution.index);
-            var clientCounts = new ArrayList<>(node.executionCounts.get(execution.client));
-            clientCounts.set(execution.index, clientCounts.get(execution.index) + 1);
+            var clientExecutionCounts = new ArrayList<>(node.executionCounts.get(execution.client));
+            clientExecutionCounts.set(
+                    execution.index, clientExecutionCounts.get(execution.index) + 1);
             var executionCounts = new ArrayList<>(node.executionCounts);
-            executionCounts.set(execution.client, List.copyOf(clientCounts));
-            var matched = new ArrayList<>(node.matched);
+            executionCounts.set(execution.client, List.copyOf(clientExecutionCounts));
+            var matchedCounts = new ArrayList<>(node.matchedCounts);
             boolean matchesResult = operation.result().equals(Optional.of(execution.result));
-            if (matchesResult && execution.index == matched.get(execution.client)) {
+            if (matchesResult && execution.index == matchedCounts.get(execution.client)) {
                 var client = history.clients().get(execution.client);
-                matched.set(execution.client, skipAbandoned(client, execution.index + 1));
+                matchedCounts.set(execution.client, skipAbandoned(client, execution.index + 1));
             }
-            return new Node(
-                    execute(node.state, execution.call).state(),
+            return new SearchNode(
+                    execute(node.specificationState, execution.call).state(),
                     List.copyOf(executionCounts),
-                    List.copyOf(matched));
+                    List.copyOf(matchedCounts));
         }
     }
 }

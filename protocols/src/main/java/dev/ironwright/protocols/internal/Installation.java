@@ -7,19 +7,20 @@ import java.util.Optional;
 
 /// The files of an installed package or a built checkout.
 ///
-/// @param app the folder with `ironwright.jar` and `lib`
-public record Installation(Path app) {
+/// @param appFolder the folder with `ironwright.jar` and `lib`
+public record Installation(Path appFolder) {
 
     /// Returns the installation that this process runs from. There is none if Ironwright is used as
     /// a library.
     public static Optional<Installation> current() {
-        var source = Installation.class.getProtectionDomain().getCodeSource();
-        if (source == null || !source.getLocation().getProtocol().equals("file")) {
+        var codeSource = Installation.class.getProtectionDomain().getCodeSource();
+        if (codeSource == null || !codeSource.getLocation().getProtocol().equals("file")) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Path.of(source.getLocation().toURI()).resolve("../..").normalize())
-                    .filter(app -> Files.isRegularFile(app.resolve("ironwright.jar")))
+            return Optional.of(
+                            Path.of(codeSource.getLocation().toURI()).resolve("../..").normalize())
+                    .filter(appFolder -> Files.isRegularFile(appFolder.resolve("ironwright.jar")))
                     .map(Installation::new);
         } catch (URISyntaxException _) {
             return Optional.empty();
@@ -27,12 +28,12 @@ public record Installation(Path app) {
     }
 
     /// Returns whether this is a package. In a checkout, the program is in `launcher/target`.
-    public boolean isPackage() {
-        return app.endsWith("app");
+    public boolean isInstalledPackage() {
+        return appFolder.endsWith("app");
     }
 
     /// Returns the root folder, which contains `course` and `docs`.
-    public Path home() {
-        return app.resolve(isPackage() ? ".." : "../../..").normalize();
+    public Path homeFolder() {
+        return appFolder.resolve(isInstalledPackage() ? ".." : "../../..").normalize();
     }
 }

@@ -11,11 +11,11 @@ public final class JavaCommand {
 
     /// Returns the command line, with native access enabled for the class path.
     public static List<String> of(
-            List<String> options, List<String> classPath, String mainClass, List<String> args) {
+            List<String> jvmOptions, List<String> classPath, String mainClass, List<String> args) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("--enable-native-access=ALL-UNNAMED");
-        command.addAll(options);
+        command.addAll(jvmOptions);
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
         command.addAll(args);
         return List.copyOf(command);

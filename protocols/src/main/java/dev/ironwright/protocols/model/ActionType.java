@@ -33,35 +33,36 @@ public record ActionType(
     }
 
     @SuppressWarnings("unchecked")
-    static ActionType of(Class<?> record) {
-        if (!record.isRecord()) {
+    static ActionType of(Class<?> recordClass) {
+        if (!recordClass.isRecord()) {
             throw Mistake.malformed(
-                    record,
-                    "an action must be a record: " + record.getSimpleName(),
+                    recordClass,
+                    "an action must be a record: " + recordClass.getSimpleName(),
                     "Write `record %s(…) implements …`; its components are its parameters."
-                            .formatted(record.getSimpleName()));
+                            .formatted(recordClass.getSimpleName()));
         }
-        var kind = kindOf(record);
-        var arguments = kind.getTypeParameters();
-        var token = TypeToken.of(record);
-        var state = token.resolveType(arguments[0]).getRawType();
-        var hasMessage = kind == Receive.class || kind == ReadInbox.class;
+        var actionInterface = actionInterfaceOf(recordClass);
+        var typeParameters = actionInterface.getTypeParameters();
+        var typeToken = TypeToken.of(recordClass);
+        var stateClass = typeToken.resolveType(typeParameters[0]).getRawType();
+        var hasMessage = actionInterface == Receive.class || actionInterface == ReadInbox.class;
         return new ActionType(
-                (Class<? extends Action<?>>) record,
-                state,
+                (Class<? extends Action<?>>) recordClass,
+                stateClass,
                 hasMessage
-                        ? Optional.of(token.resolveType(arguments[1]).getRawType())
+                        ? Optional.of(typeToken.resolveType(typeParameters[1]).getRawType())
                         : Optional.empty(),
-                sharedOf(kind, token),
-                Records.components(record).stream().map(Parameter::of).toList());
+                sharedVariablesType(actionInterface, typeToken),
+                Records.components(recordClass).stream().map(Parameter::of).toList());
     }
 
     /// Returns the state type of the other hosts that the action reads, if any.
     public Optional<Class<?>> other() {
         return Stream.<Class<?>>of(PairAction.class, ReadHosts.class)
-                .filter(kind -> kind.isAssignableFrom(record))
+                .filter(actionInterface -> actionInterface.isAssignableFrom(record))
                 .findFirst()
-                .map(kind -> TypeToken.of(record).resolveType(kind.getTypeParameters()[1]))
+                .map(actionInterface ->
+                        TypeToken.of(record).resolveType(actionInterface.getTypeParameters()[1]))
                 .map(TypeToken::getRawType);
     }
 
@@ -71,22 +72,23 @@ public record ActionType(
     }
 
     /// Returns true if the action class is global, with no acting host.
-    public static boolean isOfNoHost(Class<?> record) {
-        return SharedAction.class.isAssignableFrom(record)
-                || ReadHosts.class.isAssignableFrom(record);
+    public static boolean isOfNoHost(Class<?> recordClass) {
+        return SharedAction.class.isAssignableFrom(recordClass)
+                || ReadHosts.class.isAssignableFrom(recordClass);
     }
 
-    private static Optional<Class<?>> sharedOf(Class<?> kind, TypeToken<?> token) {
-        var arguments = kind.getTypeParameters();
-        if (kind == HostSharedAction.class) {
-            return Optional.of(token.resolveType(arguments[1]).getRawType());
+    private static Optional<Class<?>> sharedVariablesType(
+            Class<?> actionInterface, TypeToken<?> typeToken) {
+        var typeParameters = actionInterface.getTypeParameters();
+        if (actionInterface == HostSharedAction.class) {
+            return Optional.of(typeToken.resolveType(typeParameters[1]).getRawType());
         }
-        return kind == SharedAction.class || kind == ReadHosts.class
-                ? Optional.of(token.resolveType(arguments[0]).getRawType())
+        return actionInterface == SharedAction.class || actionInterface == ReadHosts.class
+                ? Optional.of(typeToken.resolveType(typeParameters[0]).getRawType())
                 : Optional.empty();
     }
 
-    private static Class<?> kindOf(Class<?> record) {
+    private static Class<?> actionInterfaceOf(Class<?> recordClass) {
         return Stream.<Class<?>>of(
                         HostAction.class,
                         Receive.class,
@@ -95,7 +97,7 @@ public record ActionType(
                         HostSharedAction.class,
                         SharedAction.class,
                         ReadHosts.class)
-                .filter(kind -> kind.isAssignableFrom(record))
+                .filter(actionInterface -> actionInterface.isAssignableFrom(recordClass))
                 .findFirst()
                 .orElseThrow();
     }

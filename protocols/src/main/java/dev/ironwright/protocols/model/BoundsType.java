@@ -30,18 +30,22 @@ import java.util.stream.Stream;
 public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
     /// Matches one element of a list, in which `\,` is a comma and `\\` is a backslash.
-    private static final Pattern ELEMENT = Pattern.compile("(?:[^,\\\\]++|\\\\[\\\\,]?)+");
+    private static final Pattern LIST_ELEMENT_PATTERN =
+            Pattern.compile("(?:[^,\\\\]++|\\\\[\\\\,]?)+");
 
-    private static final Pattern ESCAPED = Pattern.compile("\\\\([\\\\,])");
+    private static final Pattern ESCAPE_SEQUENCE_PATTERN = Pattern.compile("\\\\([\\\\,])");
 
-    private static final Pattern SPECIAL = Pattern.compile("[\\\\,]");
+    private static final Pattern ESCAPABLE_CHAR_PATTERN = Pattern.compile("[\\\\,]");
 
     /// Formats a value in command-line syntax, such as `3,1,2` for a list.
     public static String setting(Object value) {
         return switch (value) {
             case List<?> list ->
                     list.stream()
-                            .map(each -> SPECIAL.matcher(setting(each)).replaceAll("\\\\$0"))
+                            .map(listElement ->
+                                    ESCAPABLE_CHAR_PATTERN
+                                            .matcher(setting(listElement))
+                                            .replaceAll("\\\\$0"))
                             .collect(Collectors.joining(","));
             case Enum<?> constant -> constant.name();
             default -> value.toString();
@@ -64,8 +68,13 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
         /// Creates a bound with the same default for checking and for generated servers.
         public Bound(
-                String name, Class<?> element, boolean list, String initial, long min, long max) {
-            this(name, element, list, initial, initial, min, max);
+                String name,
+                Class<?> elementType,
+                boolean isList,
+                String defaultValue,
+                long min,
+                long max) {
+            this(name, elementType, isList, defaultValue, defaultValue, min, max);
         }
 
         /// Parses a value.
@@ -73,12 +82,16 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         /// @throws IllegalArgumentException if the text is invalid or out of range
         public Object parse(String text) {
             return list
-                    ? ELEMENT.matcher(text)
+                    ? LIST_ELEMENT_PATTERN
+                            .matcher(text)
                             .results()
-                            .map(settingsRecord -> settingsRecord.group().strip())
-                            .filter(settingsRecord -> !settingsRecord.isEmpty())
-                            .map(settingsRecord ->
-                                    parseElement(ESCAPED.matcher(settingsRecord).replaceAll("$1")))
+                            .map(token -> token.group().strip())
+                            .filter(token -> !token.isEmpty())
+                            .map(token ->
+                                    parseElement(
+                                            ESCAPE_SEQUENCE_PATTERN
+                                                    .matcher(token)
+                                                    .replaceAll("$1")))
                             .toList()
                     : parseElement(text.strip());
         }
@@ -87,7 +100,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         private Object parseElement(String text) {
             if (element == boolean.class || element == Boolean.class) {
                 if (!text.equals("true") && !text.equals("false")) {
-                    throw invalidValue(text, "true or false");
+                    throw invalidValueError(text, "true or false");
                 }
                 return Boolean.valueOf(text);
             }
@@ -99,10 +112,10 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
         private <E extends Enum<E>> Object parseConstant(Class<E> type, String text) {
             return Arrays.stream(type.getEnumConstants())
-                    .filter(each -> each.name().equalsIgnoreCase(text))
+                    .filter(constant -> constant.name().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(() ->
-                            invalidValue(
+                            invalidValueError(
                                     text, "one of " + Arrays.toString(type.getEnumConstants())));
         }
 
@@ -111,7 +124,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             try {
                 value = Long.parseLong(text);
             } catch (NumberFormatException _) {
-                throw invalidValue(text, "an integer");
+                throw invalidValueError(text, "an integer");
             }
             if (value < min || value > max) {
                 throw new IllegalArgumentException(
@@ -128,35 +141,36 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             return (min == Long.MIN_VALUE ? "…" : min) + ".." + (max == Long.MAX_VALUE ? "…" : max);
         }
 
-        private IllegalArgumentException invalidValue(String text, String expected) {
+        private IllegalArgumentException invalidValueError(
+                String text, String expectedDescription) {
             return new IllegalArgumentException(
                     "invalid value for the bound %s: \"%s\"; expected %s"
-                            .formatted(name, text, expected));
+                            .formatted(name, text, expectedDescription));
         }
     }
 
-    static BoundsType of(Class<? extends Record> record) {
-        var nestedRecords = recordValuedComponents(record).toList();
+    static BoundsType of(Class<? extends Record> boundsClass) {
+        var nestedRecords = recordValuedComponents(boundsClass).toList();
         if (nestedRecords.size() > 1) {
-            throw badBounds(
+            throw badBoundsError(
                     nestedRecords.getLast(),
                     "the bounds contain a second record of parameters: "
                             + nestedRecords.getLast().getName(),
                     "Put all parameters of the protocol into one record.");
         }
         return new BoundsType(
-                record,
-                Records.components(record).stream()
+                boundsClass,
+                Records.components(boundsClass).stream()
                         .flatMap(component ->
                                 component.getType().isRecord()
                                         ? Records.components(component.getType()).stream()
                                         : Stream.of(component))
-                        .map(BoundsType::bound)
+                        .map(BoundsType::boundOf)
                         .toList());
     }
 
-    private static Stream<RecordComponent> recordValuedComponents(Class<?> record) {
-        return Records.components(record).stream()
+    private static Stream<RecordComponent> recordValuedComponents(Class<?> recordClass) {
+        return Records.components(recordClass).stream()
                 .filter(component -> component.getType().isRecord());
     }
 
@@ -182,93 +196,96 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     }
 
     /// The class of bounds, and that of the parameters in them.
-    public static Set<Class<?>> parts(Class<?> bounds) {
+    public static Set<Class<?>> parts(Class<?> boundsClass) {
         return Stream.concat(
-                        Stream.of(bounds),
-                        recordValuedComponents(bounds).map(RecordComponent::getType))
+                        Stream.of(boundsClass),
+                        recordValuedComponents(boundsClass).map(RecordComponent::getType))
                 .collect(Collectors.toSet());
     }
 
     /// Returns true if `type` is the bounds record or its parameters record.
-    public static boolean isPart(Class<?> bounds, Type type) {
-        return type instanceof Class<?> && parts(bounds).contains(type);
+    public static boolean isPart(Class<?> boundsClass, Type type) {
+        return type instanceof Class<?> && parts(boundsClass).contains(type);
     }
 
     /// Returns true if the bounds enable the claim; see [When].
-    boolean enables(Record boundsValue, Class<?> claim) {
-        var condition = claim.getAnnotation(When.class);
-        if (condition == null) {
+    boolean isClaimEnabled(Record boundsValue, Class<?> claimClass) {
+        var whenAnnotation = claimClass.getAnnotation(When.class);
+        if (whenAnnotation == null) {
             return true;
         }
         for (var settingsRecord :
                 Stream.concat(Stream.of(boundsValue), parametersOf(boundsValue).stream())
                         .toList()) {
             try {
-                var method = settingsRecord.getClass().getDeclaredMethod(condition.value());
+                var method = settingsRecord.getClass().getDeclaredMethod(whenAnnotation.value());
                 method.setAccessible(true);
                 if (method.getReturnType() == boolean.class) {
                     return (boolean) method.invoke(settingsRecord);
                 }
             } catch (InvocationTargetException e) {
-                throw rejected(record, e);
+                throw toRejectionError(record, e);
             } catch (ReflectiveOperationException _) {
                 // Try the parameters record next. If that fails too, the error is thrown
                 // below.
             }
         }
         throw Mistake.malformed(
-                claim,
+                claimClass,
                 ("@When on the claim %s refers to %s, which is not a boolean member of"
                                 + " the bounds")
-                        .formatted(claim.getSimpleName(), condition.value()),
+                        .formatted(claimClass.getSimpleName(), whenAnnotation.value()),
                 "Add a boolean component or method with that name to the bounds record.");
     }
 
-    private static Bound bound(RecordComponent component) {
+    private static Bound boundOf(RecordComponent component) {
         var type = component.getGenericType();
-        var list = component.getType() == List.class;
-        var element = list ? elementOf(type) : component.getType();
-        var initial = component.getAnnotation(Default.class);
-        if (initial == null || !isSupported(element)) {
-            throw badBounds(
+        var isList = component.getType() == List.class;
+        var elementType = isList ? elementTypeOf(type) : component.getType();
+        var defaultAnnotation = component.getAnnotation(Default.class);
+        if (defaultAnnotation == null || !isSupportedType(elementType)) {
+            throw badBoundsError(
                     component,
                     "the bound %s has no @Default, or its type %s is not supported"
                             .formatted(component.getName(), type.getTypeName()),
                     "Write `@Default(\"3\") int %s`; bounds are int, long, boolean, String, enums, or lists of those."
                             .formatted(component.getName()));
         }
-        var range = Optional.ofNullable(component.getAnnotation(Range.class));
-        var isInt = element == int.class || element == Integer.class;
+        var rangeAnnotation = Optional.ofNullable(component.getAnnotation(Range.class));
+        var isInt = elementType == int.class || elementType == Integer.class;
         return new Bound(
                 component.getName(),
-                element,
-                list,
-                initial.value(),
+                elementType,
+                isList,
+                defaultAnnotation.value(),
                 Optional.ofNullable(component.getAnnotation(Running.class))
                         .map(Running::value)
-                        .orElse(initial.value()),
-                range.map(Range::min)
+                        .orElse(defaultAnnotation.value()),
+                rangeAnnotation
+                        .map(Range::min)
                         .filter(min -> !isInt || min >= Integer.MIN_VALUE)
                         .orElse(isInt ? Integer.MIN_VALUE : Long.MIN_VALUE),
-                range.map(Range::max)
+                rangeAnnotation
+                        .map(Range::max)
                         .filter(max -> !isInt || max <= Integer.MAX_VALUE)
                         .orElse(isInt ? Integer.MAX_VALUE : Long.MAX_VALUE));
     }
 
-    private static MistakeException badBounds(
+    private static MistakeException badBoundsError(
             RecordComponent component, String problem, String usualCause) {
-        var site = Mistake.Site.of(component.getDeclaringRecord(), component.getName());
-        return new Mistake(Mistake.Kind.BAD_BOUNDS, site, problem, usualCause).asException();
+        var errorSite = Mistake.Site.of(component.getDeclaringRecord(), component.getName());
+        return new Mistake(Mistake.Kind.BAD_BOUNDS, errorSite, problem, usualCause).asException();
     }
 
-    private static Class<?> elementOf(Type type) {
+    private static Class<?> elementTypeOf(Type type) {
         return type instanceof ParameterizedType parameterizedType
-                        && parameterizedType.getActualTypeArguments()[0] instanceof Class<?> element
-                ? element
+                        && parameterizedType.getActualTypeArguments()[0]
+                                instanceof Class<?> elementType
+                ? elementType
                 : Object.class;
     }
 
-    private static boolean isSupported(Class<?> type) {
+    private static boolean isSupportedType(Class<?> type) {
         return type.isEnum()
                 || List.of(
                                 int.class,
@@ -292,22 +309,23 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                         "no such bound: %s; choose one of %s".formatted(name, boundNames));
             }
         }
-        return read(
+        return constructRecord(
                 record,
                 bounds.stream()
-                        .map(b -> b.parse(settings.getOrDefault(b.name(), b.initial())))
+                        .map(bound ->
+                                bound.parse(settings.getOrDefault(bound.name(), bound.initial())))
                         .iterator());
     }
 
     @SuppressWarnings("unchecked")
-    private static Record read(Class<? extends Record> type, Iterator<Object> values) {
+    private static Record constructRecord(Class<? extends Record> type, Iterator<Object> values) {
         var components = Records.components(type);
         var arguments = new Object[components.size()];
         for (int i = 0; i < arguments.length; i++) {
-            var component = components.get(i).getType();
+            var componentType = components.get(i).getType();
             arguments[i] =
-                    component.isRecord()
-                            ? read((Class<? extends Record>) component, values)
+                    componentType.isRecord()
+                            ? constructRecord((Class<? extends Record>) componentType, values)
                             : values.next();
         }
         return Records.construct(type, arguments);
@@ -328,37 +346,38 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     /// Returns the bounds that configure servers: the parameters if declared, otherwise all
     /// bounds.
     public List<Bound> configuration() {
-        var names =
+        var configurationNames =
                 Records.components(parameters().orElse(record)).stream()
                         .map(RecordComponent::getName)
                         .toList();
-        return bounds.stream().filter(bound -> names.contains(bound.name())).toList();
+        return bounds.stream().filter(bound -> configurationNames.contains(bound.name())).toList();
     }
 
     /// Returns the values of the bounds by name, in declaration order.
-    public Map<String, Object> values(Record values) {
-        return valuesOf(values);
+    public Map<String, Object> values(Record boundsValue) {
+        return valuesOf(boundsValue);
     }
 
     /// Returns the values of any bounds record by name, in declaration order.
-    public static Map<String, Object> valuesOf(Record values) {
-        var byName = new LinkedHashMap<String, Object>();
-        for (var component : Records.components(values.getClass())) {
-            var value = Records.get(component, values);
+    public static Map<String, Object> valuesOf(Record boundsValue) {
+        var valuesByName = new LinkedHashMap<String, Object>();
+        for (var component : Records.components(boundsValue.getClass())) {
+            var value = Records.get(component, boundsValue);
             if (component.getType().isRecord()) {
-                byName.putAll(valuesOf((Record) value));
+                valuesByName.putAll(valuesOf((Record) value));
             } else {
-                byName.put(component.getName(), value);
+                valuesByName.put(component.getName(), value);
             }
         }
-        return byName;
+        return valuesByName;
     }
 
-    static IllegalArgumentException rejected(Class<?> record, InvocationTargetException exception) {
+    static IllegalArgumentException toRejectionError(
+            Class<?> declaringClass, InvocationTargetException exception) {
         var cause = exception.getTargetException();
         return new IllegalArgumentException(
                 cause == null || cause.getMessage() == null
-                        ? record.getSimpleName()
+                        ? declaringClass.getSimpleName()
                                 + " rejected its arguments with "
                                 + (cause == null ? exception : cause).getClass().getSimpleName()
                         : cause.getMessage(),

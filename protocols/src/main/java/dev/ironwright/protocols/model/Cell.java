@@ -26,8 +26,8 @@ public record Cell(
             Optional<HostId> host,
             Action<?> action,
             Object state,
-            Optional<Object> read,
+            Optional<Object> extraInput,
             Outcome<?> outcome) {
-        this(host, action, state, read, outcome, outcome);
+        this(host, action, state, extraInput, outcome, outcome);
     }
 }

@@ -32,9 +32,12 @@ public record ClaimType(
 
     /// The model's types that are needed to classify the components of a claim.
     ///
-    /// @param shared the records of shared variables
-    /// @param abstractions the refinement claim for each specification state type
-    record Context(Class<?> bounds, Set<Class<?>> shared, Map<Class<?>, ClaimType> abstractions) {}
+    /// @param sharedVariableTypes the records of shared variables
+    /// @param refinementsBySpecState the refinement claim for each specification state type
+    record ModelTypes(
+            Class<?> boundsClass,
+            Set<Class<?>> sharedVariableTypes,
+            Map<Class<?>, ClaimType> refinementsBySpecState) {}
 
     /// The claim's name: the record's simple name.
     public String name() {
@@ -42,99 +45,107 @@ public record ClaimType(
     }
 
     /// True when it is a claim of this kind.
-    public boolean is(Class<? extends Claim> kind) {
-        return kind.isAssignableFrom(record);
+    public boolean is(Class<? extends Claim> claimInterface) {
+        return claimInterface.isAssignableFrom(record);
     }
 
     @SuppressWarnings("unchecked")
-    static ClaimType of(Class<?> record, Context context) {
-        if (!record.isRecord()) {
+    static ClaimType of(Class<?> recordClass, ModelTypes modelTypes) {
+        if (!recordClass.isRecord()) {
             throw Mistake.malformed(
-                    record,
-                    "a claim must be a record: " + record.getSimpleName(),
+                    recordClass,
+                    "a claim must be a record: " + recordClass.getSimpleName(),
                     ("Write `record %s(…) implements …`; the claim quantifies over its"
                                     + " components.")
-                            .formatted(record.getSimpleName()));
+                            .formatted(recordClass.getSimpleName()));
         }
         var components =
-                Records.components(record).stream().map(c -> component(c, context)).toList();
-        var changes = components.stream().anyMatch(c -> c instanceof Component.Changes);
-        if (changes && !StepInvariant.class.isAssignableFrom(record)) {
+                Records.components(recordClass).stream()
+                        .map(component -> classifyComponent(component, modelTypes))
+                        .toList();
+        var hasChangeComponent =
+                components.stream().anyMatch(component -> component instanceof Component.Changes);
+        if (hasChangeComponent && !StepInvariant.class.isAssignableFrom(recordClass)) {
             throw Mistake.malformed(
-                    record,
-                    "only a step invariant can have a Change component: " + record.getSimpleName(),
+                    recordClass,
+                    "only a step invariant can have a Change component: "
+                            + recordClass.getSimpleName(),
                     "Use At<…> for one state, or implement StepInvariant.");
         }
-        return new ClaimType((Class<? extends Claim>) record, components, witnessOf(record));
+        return new ClaimType(
+                (Class<? extends Claim>) recordClass, components, witnessComponentOf(recordClass));
     }
 
-    private static Optional<Component> witnessOf(Class<?> record) {
-        if (!Witnessed.class.isAssignableFrom(record)) {
+    private static Optional<Component> witnessComponentOf(Class<?> recordClass) {
+        if (!Witnessed.class.isAssignableFrom(recordClass)) {
             return Optional.empty();
         }
-        var type = TypeToken.of(record).resolveType(Witnessed.class.getTypeParameters()[0]);
-        var witnessComponent = genericComponent(type.getType());
+        var witnessType =
+                TypeToken.of(recordClass).resolveType(Witnessed.class.getTypeParameters()[0]);
+        var witnessComponent = classifyGenericType(witnessType.getType());
         boolean isHostOrPacket =
                 witnessComponent.stream()
-                        .anyMatch(c ->
-                                c instanceof Component.Hosts || c instanceof Component.Packets);
+                        .anyMatch(component ->
+                                component instanceof Component.Hosts
+                                        || component instanceof Component.Packets);
         if (!isHostOrPacket) {
             throw Mistake.malformed(
-                    record,
+                    recordClass,
                     "the witness of the claim %s must be a packet or a host, not %s"
-                            .formatted(record.getSimpleName(), type),
+                            .formatted(recordClass.getSimpleName(), witnessType),
                     "Write `implements Witnessed<Packet<…>>` or `Witnessed<At<…>>`.");
         }
         return witnessComponent;
     }
 
-    static Component component(RecordComponent component, Context context) {
+    static Component classifyComponent(RecordComponent component, ModelTypes modelTypes) {
         var rawType = component.getType();
-        if (rawType == context.bounds) {
+        if (rawType == modelTypes.boundsClass) {
             return new Component.TheBounds();
         }
         if (rawType == Environment.class) {
             return new Component.TheEnvironment();
         }
-        if (context.shared.contains(rawType)) {
+        if (modelTypes.sharedVariableTypes.contains(rawType)) {
             return new Component.SharedVariables(rawType);
         }
-        if (context.abstractions.containsKey(rawType)) {
-            return new Component.Abstraction(rawType, context.abstractions.get(rawType));
+        if (modelTypes.refinementsBySpecState.containsKey(rawType)) {
+            return new Component.Abstraction(
+                    rawType, modelTypes.refinementsBySpecState.get(rawType));
         }
         if (Ghost.class.isAssignableFrom(rawType)) {
             return new Component.GhostVariables(rawType);
         }
-        return genericComponent(component.getGenericType())
+        return classifyGenericType(component.getGenericType())
                 .orElseGet(() -> new Component.Values(Parameter.of(component)));
     }
 
-    private static Optional<Component> genericComponent(Type type) {
+    private static Optional<Component> classifyGenericType(Type type) {
         if (!(type instanceof ParameterizedType parameterizedType)) {
             return Optional.empty();
         }
-        var argument = TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
+        var typeArgument = TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
         var rawType = parameterizedType.getRawType();
         if (rawType == At.class) {
-            return Optional.of(new Component.Hosts(argument));
+            return Optional.of(new Component.Hosts(typeArgument));
         }
         if (rawType == Packet.class) {
-            return Optional.of(new Component.Packets(argument));
+            return Optional.of(new Component.Packets(typeArgument));
         }
         if (rawType == Hosts.class) {
-            return Optional.of(new Component.AllHosts(argument));
+            return Optional.of(new Component.AllHosts(typeArgument));
         }
         if (rawType == Packets.class) {
-            return Optional.of(new Component.AllPackets(argument));
+            return Optional.of(new Component.AllPackets(typeArgument));
         }
         if (rawType == PacketCopies.class) {
-            return Optional.of(new Component.AllCopies(argument));
+            return Optional.of(new Component.AllCopies(typeArgument));
         }
         if (rawType == Inbox.class) {
-            return Optional.of(new Component.Inboxes(argument));
+            return Optional.of(new Component.Inboxes(typeArgument));
         }
         return rawType == Change.class
-                ? Optional.of(new Component.Changes(argument))
+                ? Optional.of(new Component.Changes(typeArgument))
                 : Optional.empty();
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.StreamSupport;
 public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
     /// Caches no-argument methods by name, because reflection copies them on every call.
-    private static final ClassValue<ImmutableListMultimap<String, Method>> METHODS =
+    private static final ClassValue<ImmutableListMultimap<String, Method>> NO_ARG_METHODS_BY_CLASS =
             new ClassValue<>() {
                 @Override
                 protected ImmutableListMultimap<String, Method> computeValue(Class<?> type) {
@@ -44,38 +44,39 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
     /// The values of this parameter.
     ///
-    /// @param owner the action or claim, for the report
+    /// @param ownerClass the action or claim, for the report
     /// @throws MistakeException when it has no domain
-    public List<?> of(Class<?> owner, Parameter parameter) {
+    public List<?> of(Class<?> ownerClass, Parameter parameter) {
         if (parameter.type() == bounds.getClass()) {
             return List.of(bounds);
         }
-        return find(parameter).orElseThrow(() -> noDomainError(owner, parameter));
+        return find(parameter).orElseThrow(() -> noDomainError(ownerClass, parameter));
     }
 
     /// Returns the parameter's values, or empty if it has no domain.
     public Optional<List<?>> find(Parameter parameter) {
-        return byName(parameter).or(() -> byType(parameter));
+        return findDomainByName(parameter).or(() -> findDomainByType(parameter));
     }
 
     /// Returns the value of the named member of the bounds, if it exists.
     public Optional<Object> said(String name) {
-        return methods(name).findFirst().map(this::invoke);
+        return boundsMethodsNamed(name).findFirst().map(this::invokeOnBounds);
     }
 
     /// Returns the no-argument methods with this name: first those of the bounds record, then
     /// those of its nested parameters record.
-    private Stream<Method> methods(String name) {
+    private Stream<Method> boundsMethodsNamed(String name) {
         return Stream.concat(Stream.of(bounds), BoundsType.parametersOf(bounds).stream())
-                .flatMap(part -> METHODS.get(part.getClass()).get(name).stream());
+                .flatMap(boundsRecord ->
+                        NO_ARG_METHODS_BY_CLASS.get(boundsRecord.getClass()).get(name).stream());
     }
 
     /// The tuples of values of these parameters, the last one varying fastest.
-    public List<Object[]> tuples(Class<?> owner, List<Parameter> parameters) {
+    public List<Object[]> tuples(Class<?> ownerClass, List<Parameter> parameters) {
         var combinations = new ArrayList<Object[]>();
         combinations.add(new Object[0]);
         for (var parameter : parameters) {
-            var values = of(owner, parameter);
+            var values = of(ownerClass, parameter);
             var extendedCombinations = new ArrayList<Object[]>();
             for (var combination : combinations) {
                 for (var value : values) {
@@ -92,15 +93,16 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     /// The hosts of the role with this state.
     ///
     /// @throws IllegalArgumentException when there is no such role
-    List<HostId> hostsOf(Class<?> state) {
+    List<HostId> hostsOfRole(Class<?> stateClass) {
         var role =
                 setup.roles().stream()
-                        .filter(each -> each.state() == state)
+                        .filter(candidateRole -> candidateRole.state() == stateClass)
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "no such role: %s; choose one of %s"
-                                                .formatted(state.getSimpleName(), roleNames())));
+                                                .formatted(
+                                                        stateClass.getSimpleName(), roleNames())));
         return hosts.stream().filter(host -> host.role().equals(role.name())).toList();
     }
 
@@ -108,47 +110,48 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return setup.roles().stream().map(Setup.Role::name).toList();
     }
 
-    private Optional<List<?>> byName(Parameter parameter) {
+    private Optional<List<?>> findDomainByName(Parameter parameter) {
         for (var name : parameter.domainNames()) {
-            var values =
-                    methods(name)
-                            .filter(m -> Iterable.class.isAssignableFrom(m.getReturnType()))
+            var domainMethod =
+                    boundsMethodsNamed(name)
+                            .filter(method ->
+                                    Iterable.class.isAssignableFrom(method.getReturnType()))
                             .findFirst();
-            if (values.isPresent()) {
-                return Optional.of(valuesOf(values.get()));
+            if (domainMethod.isPresent()) {
+                return Optional.of(domainValuesOf(domainMethod.get()));
             }
         }
         return Optional.empty();
     }
 
-    private List<?> valuesOf(Method method) {
-        var values = (Iterable<?>) invoke(method);
+    private List<?> domainValuesOf(Method method) {
+        var values = (Iterable<?>) invokeOnBounds(method);
         return StreamSupport.stream(values.spliterator(), false).toList();
     }
 
-    private Object invoke(Method method) {
+    private Object invokeOnBounds(Method method) {
         try {
             method.setAccessible(true);
             return method.getDeclaringClass().isInstance(bounds)
                     ? method.invoke(bounds)
                     : method.invoke(BoundsType.parametersOf(bounds).orElseThrow());
         } catch (InvocationTargetException e) {
-            throw BoundsType.rejected(bounds.getClass(), e);
+            throw BoundsType.toRejectionError(bounds.getClass(), e);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot call the bounds method " + method.getName(), e);
         }
     }
 
-    private Optional<List<?>> byType(Parameter parameter) {
-        var parameters = BoundsType.parametersOf(bounds);
-        if (parameters.filter(it -> it.getClass() == parameter.type()).isPresent()) {
-            return Optional.of(List.of(parameters.get()));
+    private Optional<List<?>> findDomainByType(Parameter parameter) {
+        var parametersRecord = BoundsType.parametersOf(bounds);
+        if (parametersRecord.filter(it -> it.getClass() == parameter.type()).isPresent()) {
+            return Optional.of(List.of(parametersRecord.get()));
         }
         if (parameter.type() == HostId.class) {
-            return Optional.of(hostsNamed(parameter));
+            return Optional.of(hostDomainOf(parameter));
         }
         if (parameter.type() == Clock.class) {
-            return setup.faults().clocks().map(Domains::ticks);
+            return setup.faults().clocks().map(Domains::allClockTicks);
         }
         if (parameter.type() instanceof Class<?> type && type.isEnum()) {
             return Optional.of(Arrays.asList(type.getEnumConstants()));
@@ -158,54 +161,55 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 : Optional.empty();
     }
 
-    private static List<Clock> ticks(Faults.Clocks clocks) {
+    private static List<Clock> allClockTicks(Faults.Clocks clocks) {
         return IntStream.rangeClosed(0, clocks.last()).mapToObj(Clock::new).toList();
     }
 
-    private List<HostId> hostsNamed(Parameter parameter) {
-        var role =
+    private List<HostId> hostDomainOf(Parameter parameter) {
+        var roleName =
                 setup.roles().stream()
                         .map(Setup.Role::name)
                         .filter(name ->
                                 parameter.domainNames().contains(name)
                                         || parameter.in().equals(Optional.of(name + "s")))
                         .findFirst();
-        return role.map(name -> hosts.stream().filter(h -> h.role().equals(name)).toList())
+        return roleName.map(
+                        name -> hosts.stream().filter(host -> host.role().equals(name)).toList())
                 .orElse(hosts);
     }
 
     /// Returns the error for an action or claim that wrongly declares the shared-variables
     /// record as a parameter. Actions may never do so. Claims may do so only if some action
     /// uses those variables.
-    private static MistakeException misusedSharedVariables(
-            Class<?> owner, Parameter parameter, String type) {
-        var problem =
-                Action.class.isAssignableFrom(owner)
+    private static MistakeException sharedVariablesMisuseError(
+            Class<?> ownerClass, Parameter parameter, String typeName) {
+        var problemFormat =
+                Action.class.isAssignableFrom(ownerClass)
                         ? "the action %s declares the shared variables %s as a parameter"
                         : "%s reads the shared variables %s, which no action uses";
 
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,
-                        Mistake.Site.of(owner, parameter.name()),
-                        problem.formatted(owner.getSimpleName(), type),
+                        Mistake.Site.of(ownerClass, parameter.name()),
+                        problemFormat.formatted(ownerClass.getSimpleName(), typeName),
                         "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…, %1$s>. If they are constant, move them into the bounds."
-                                .formatted(type))
+                                .formatted(typeName))
                 .asException();
     }
 
-    private MistakeException noDomainError(Class<?> owner, Parameter parameter) {
+    private MistakeException noDomainError(Class<?> ownerClass, Parameter parameter) {
         if (parameter.type() instanceof Class<?> type
                 && type.isRecord()
                 && setup.shared().stream().anyMatch(type::isInstance)) {
-            return misusedSharedVariables(owner, parameter, type.getSimpleName());
+            return sharedVariablesMisuseError(ownerClass, parameter, type.getSimpleName());
         }
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,
-                        Mistake.Site.of(owner, parameter.name()),
+                        Mistake.Site.of(ownerClass, parameter.name()),
                         ("the parameter %s.%s of type %s has no domain: the bounds"
                                         + " have no list with any of the names %s")
                                 .formatted(
-                                        owner.getSimpleName(),
+                                        ownerClass.getSimpleName(),
                                         parameter.name(),
                                         parameter.type().getTypeName(),
                                         parameter.domainNames()),

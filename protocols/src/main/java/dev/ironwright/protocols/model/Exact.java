@@ -62,8 +62,8 @@ public final class Exact {
     /// As `Number.longValue`.
     public static long longValue(Number value) {
         return switch (value) {
-            case BigInteger big -> big.longValueExact();
-            case BigDecimal big -> big.toBigInteger().longValueExact();
+            case BigInteger bigNumber -> bigNumber.longValueExact();
+            case BigDecimal bigNumber -> bigNumber.toBigInteger().longValueExact();
             case Double _, Float _ -> toLong(value.doubleValue());
             default -> value.longValue();
         };
@@ -94,18 +94,21 @@ public final class Exact {
         return Collectors.reducing(0L, mapper::applyAsLong, Math::addExact);
     }
 
-    private static long requireInRange(long value, long min, long max, String type) {
+    private static long requireInRange(long value, long min, long max, String typeName) {
         if (value < min || value > max) {
-            throw new ArithmeticException("%s overflow: %s is out of range".formatted(type, value));
+            throw new ArithmeticException(
+                    "%s overflow: %s is out of range".formatted(typeName, value));
         }
         return value;
     }
 
-    /// Returns the value if its integer part is at least `min` and less than `limit`.
-    private static double requireInRange(double value, double min, double limit, String type) {
-        double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
-        if (!(whole >= min && whole < limit)) {
-            throw new ArithmeticException("%s overflow: %s is out of range".formatted(type, value));
+    /// Returns the value if its integer part is at least `min` and less than `exclusiveMax`.
+    private static double requireInRange(
+            double value, double min, double exclusiveMax, String typeName) {
+        double integerPart = value < 0 ? Math.ceil(value) : Math.floor(value);
+        if (!(integerPart >= min && integerPart < exclusiveMax)) {
+            throw new ArithmeticException(
+                    "%s overflow: %s is out of range".formatted(typeName, value));
         }
         return value;
     }

@@ -34,11 +34,11 @@ public record Instance(
     /// An action with concrete parameter values, and its declaration.
     public record BoundAction(ActionType type, Action<?> action) {}
 
-    static Instance of(Model declaredModel, Record bounds, Optional<Network> network) {
-        var model = declaredModel.enabledBy(bounds);
+    static Instance of(Model declaredModel, Record bounds, Optional<Network> networkOverride) {
+        var model = declaredModel.withClaimsEnabledBy(bounds);
         var declaredSetup = setup(model, bounds);
-        var setup = network.map(declaredSetup::over).orElse(declaredSetup);
-        new WellFormed(setup).check(model);
+        var setup = networkOverride.map(declaredSetup::over).orElse(declaredSetup);
+        new ModelValidator(setup).check(model);
         return of(model, bounds, setup);
     }
 
@@ -55,9 +55,13 @@ public record Instance(
     private static Instance of(Model model, Record bounds, Setup setup, List<HostId> hosts) {
         var domains = new Domains(bounds, List.copyOf(hosts), setup);
         var actions = new ArrayList<BoundAction>();
-        for (var type : model.actions()) {
-            for (var parameters : domains.tuples(type.record(), type.parameters())) {
-                actions.add(new BoundAction(type, Records.construct(type.record(), parameters)));
+        for (var actionType : model.actions()) {
+            for (var parameterValues :
+                    domains.tuples(actionType.record(), actionType.parameters())) {
+                actions.add(
+                        new BoundAction(
+                                actionType,
+                                Records.construct(actionType.record(), parameterValues)));
             }
         }
         return new Instance(
@@ -74,14 +78,15 @@ public record Instance(
             constructor.setAccessible(true);
             return ((Protocol) constructor.newInstance()).setup(bounds);
         } catch (InvocationTargetException e) {
-            throw BoundsType.rejected(model.type(), e);
+            throw BoundsType.toRejectionError(model.type(), e);
         } catch (IllegalArgumentException e) {
-            var settings = new StringJoiner(" ", " (bounds: ", ")").setEmptyValue("");
+            var settingsText = new StringJoiner(" ", " (bounds: ", ")").setEmptyValue("");
             BoundsType.valuesOf(bounds)
-                    .forEach((name, value) -> settings.add(name + "=" + BoundsType.setting(value)));
-            throw new IllegalArgumentException(e.getMessage() + settings, e);
+                    .forEach((name, value) ->
+                            settingsText.add(name + "=" + BoundsType.setting(value)));
+            throw new IllegalArgumentException(e.getMessage() + settingsText, e);
         } catch (AssertionError e) {
-            throw failedAssertion(model, e);
+            throw failedAssertionError(model, e);
         } catch (ReflectiveOperationException e) {
             throw Mistake.malformed(
                     model.type(),
@@ -92,31 +97,31 @@ public record Instance(
         }
     }
 
-    private static MistakeException failedAssertion(Model model, AssertionError exception) {
-        var site =
+    private static MistakeException failedAssertionError(Model model, AssertionError exception) {
+        var errorSite =
                 Stream.of(exception.getStackTrace())
                         .findFirst()
-                        .map(at ->
+                        .map(stackFrame ->
                                 new Mistake.Site(
-                                        at.getClassName(),
-                                        at.getMethodName(),
-                                        at.getLineNumber(),
+                                        stackFrame.getClassName(),
+                                        stackFrame.getMethodName(),
+                                        stackFrame.getLineNumber(),
                                         Optional.empty(),
                                         Optional.empty()))
                         .orElseGet(() -> Mistake.Site.of(model.type(), "setup"));
-        var detail = exception.getMessage() == null ? "" : ": " + exception.getMessage();
+        var messageSuffix = exception.getMessage() == null ? "" : ": " + exception.getMessage();
         return new MistakeException(
                 new Mistake(
                         Mistake.Kind.BAD_BOUNDS,
-                        site,
-                        "an assertion failed in setup" + detail,
+                        errorSite,
+                        "an assertion failed in setup" + messageSuffix,
                         "Choose bounds that satisfy it, or correct the assertion."),
                 exception);
     }
 
     /// Returns a warning for each call in the protocol's `setup` that repeats a setting.
     public List<String> repeatedSettings() {
-        return RepeatedSettings.in(() -> setup(model, bounds));
+        return RepeatedSettings.collectWarnings(() -> setup(model, bounds));
     }
 
     /// Returns a copy whose clocks run to the tick `lastTick`, overriding the setup.
@@ -129,8 +134,8 @@ public record Instance(
     /// claims.
     ///
     /// @throws IllegalArgumentException if a name is unknown
-    public Instance claiming(List<String> names) {
-        return new Instance(model.claiming(names), bounds, setup, hosts, actions, domains);
+    public Instance claiming(List<String> claimNames) {
+        return new Instance(model.claiming(claimNames), bounds, setup, hosts, actions, domains);
     }
 
     /// Returns a copy with one bound changed.
@@ -138,12 +143,13 @@ public record Instance(
     /// @param value the new value, in command-line syntax
     /// @throws IllegalArgumentException if the setting is unknown, invalid or out of range
     /// @throws MistakeException if the protocol is malformed
-    public Instance with(String bound, String value) {
+    public Instance with(String boundName, String value) {
         var settings = new LinkedHashMap<String, String>();
         model.bounds()
                 .values(bounds)
-                .forEach((name, set) -> settings.put(name, BoundsType.setting(set)));
-        settings.put(bound, value);
+                .forEach((name, currentValue) ->
+                        settings.put(name, BoundsType.setting(currentValue)));
+        settings.put(boundName, value);
         return model.within(settings, Optional.of(setup.network()));
     }
 
@@ -161,14 +167,18 @@ public record Instance(
     }
 
     /// Returns the [Local] of the host at this index in [#hosts], or of a global action for -1.
-    public Local local(int host) {
-        return new LocalView(this, host < 0 ? StepRunner.SHARED : hosts.get(host));
+    public Local local(int hostIndex) {
+        return new HostLocal(
+                this, hostIndex < 0 ? StepRunner.SHARED_VARIABLES_ID : hosts.get(hostIndex));
     }
 
     /// Returns the role of the host at this index in [#hosts].
-    public Setup.Role<?> role(int host) {
-        var name = hosts.get(host).role();
-        return setup.roles().stream().filter(r -> r.name().equals(name)).findFirst().orElseThrow();
+    public Setup.Role<?> role(int hostIndex) {
+        var roleName = hosts.get(hostIndex).role();
+        return setup.roles().stream()
+                .filter(role -> role.name().equals(roleName))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Returns the index of a host in [#hosts], or -1 if it does not exist.
@@ -176,7 +186,7 @@ public record Instance(
         return hosts.indexOf(host);
     }
 
-    private record LocalView(Instance instance, HostId self) implements Local {
+    private record HostLocal(Instance instance, HostId self) implements Local {
 
         @Override
         public List<HostId> hosts() {
@@ -184,13 +194,13 @@ public record Instance(
         }
 
         @Override
-        public List<HostId> hosts(Class<?> state) {
-            return instance.domains.hostsOf(state);
+        public List<HostId> hosts(Class<?> stateClass) {
+            return instance.domains.hostsOfRole(stateClass);
         }
 
         @Override
         public List<HostId> role() {
-            return instance.hosts.stream().filter(h -> h.role().equals(self.role())).toList();
+            return instance.hosts.stream().filter(host -> host.role().equals(self.role())).toList();
         }
     }
 }

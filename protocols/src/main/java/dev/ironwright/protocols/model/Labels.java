@@ -18,9 +18,9 @@ public record Labels(Class<? extends Record> bounds) {
     }
 
     /// The name of an action or claim and its components in parentheses, when it has any.
-    public String of(Object record) {
-        var arguments = arguments(record);
-        var name = record.getClass().getSimpleName();
+    public String of(Object actionOrClaim) {
+        var arguments = arguments(actionOrClaim);
+        var name = actionOrClaim.getClass().getSimpleName();
         return arguments.isEmpty()
                 ? name
                 : name
@@ -30,11 +30,12 @@ public record Labels(Class<? extends Record> bounds) {
     }
 
     /// The components of an action or claim, the bounds left out.
-    public List<Argument> arguments(Object record) {
+    public List<Argument> arguments(Object actionOrClaim) {
         var arguments = new ArrayList<Argument>();
-        for (var component : Records.components(record.getClass())) {
+        for (var component : Records.components(actionOrClaim.getClass())) {
             if (!BoundsType.isPart(bounds, component.getType())) {
-                arguments.add(new Argument(component.getName(), Records.get(component, record)));
+                arguments.add(
+                        new Argument(component.getName(), Records.get(component, actionOrClaim)));
             }
         }
         return List.copyOf(arguments);

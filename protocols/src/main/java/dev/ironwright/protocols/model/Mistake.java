@@ -44,12 +44,13 @@ public record Mistake(Kind kind, Site site, String what, String usualCause) {
     public record Site(
             String type, String member, int line, Optional<String> action, Optional<String> state) {
 
-        public static Site of(Class<?> type) {
-            return of(type, "");
+        public static Site of(Class<?> declaringClass) {
+            return of(declaringClass, "");
         }
 
-        public static Site of(Class<?> type, String member) {
-            return new Site(type.getName(), member, 0, Optional.empty(), Optional.empty());
+        public static Site of(Class<?> declaringClass, String memberName) {
+            return new Site(
+                    declaringClass.getName(), memberName, 0, Optional.empty(), Optional.empty());
         }
     }
 
@@ -58,8 +59,10 @@ public record Mistake(Kind kind, Site site, String what, String usualCause) {
         return new MistakeException(this);
     }
 
-    /// Returns an exception for an invalid declaration in `type`.
-    public static MistakeException malformed(Class<?> type, String what, String usualCause) {
-        return new Mistake(Kind.MALFORMED, Site.of(type), what, usualCause).asException();
+    /// Returns an exception for an invalid declaration in `declaringClass`.
+    public static MistakeException malformed(
+            Class<?> declaringClass, String problem, String usualCause) {
+        return new Mistake(Kind.MALFORMED, Site.of(declaringClass), problem, usualCause)
+                .asException();
     }
 }

@@ -45,39 +45,39 @@ public record Model(
 
     /// A model that is set up by a default instance of its class.
     public Model(
-            Class<? extends Protocol<?>> type,
+            Class<? extends Protocol<?>> protocolClass,
             BoundsType bounds,
             List<ActionType> actions,
             List<ClaimType> claims,
-            List<StepLimit> limits,
+            List<StepLimit> stepConstraints,
             List<PictureType> pictures) {
-        this(type, bounds, actions, claims, limits, pictures, Optional.empty());
+        this(protocolClass, bounds, actions, claims, stepConstraints, pictures, Optional.empty());
     }
 
     /// A model without pictures.
     public Model(
-            Class<? extends Protocol<?>> type,
+            Class<? extends Protocol<?>> protocolClass,
             BoundsType bounds,
             List<ActionType> actions,
             List<ClaimType> claims,
-            List<StepLimit> limits) {
-        this(type, bounds, actions, claims, limits, List.of());
+            List<StepLimit> stepConstraints) {
+        this(protocolClass, bounds, actions, claims, stepConstraints, List.of());
     }
 
     /// A model without step constraints or pictures.
     public Model(
-            Class<? extends Protocol<?>> type,
+            Class<? extends Protocol<?>> protocolClass,
             BoundsType bounds,
             List<ActionType> actions,
             List<ClaimType> claims) {
-        this(type, bounds, actions, claims, List.of());
+        this(protocolClass, bounds, actions, claims, List.of());
     }
 
     /// Reads a protocol class.
     ///
     /// @throws MistakeException if the protocol is malformed
-    public static Model of(Class<?> type) {
-        return of(type, List.of());
+    public static Model of(Class<?> protocolClass) {
+        return of(protocolClass, List.of());
     }
 
     /// Reads a protocol class.
@@ -85,57 +85,63 @@ public record Model(
     /// @param unnestedTypes additional actions, claims and pictures to treat as nested in it
     /// @throws MistakeException if the protocol is malformed
     @SuppressWarnings("unchecked")
-    public static Model of(Class<?> type, List<Class<?>> unnestedTypes) {
-        if (!Protocol.class.isAssignableFrom(type)) {
+    public static Model of(Class<?> protocolClass, List<Class<?>> unnestedTypes) {
+        if (!Protocol.class.isAssignableFrom(protocolClass)) {
             throw Mistake.malformed(
-                    type,
-                    "the class does not implement Protocol: " + type.getSimpleName(),
+                    protocolClass,
+                    "the class does not implement Protocol: " + protocolClass.getSimpleName(),
                     "Write `public final class %s implements Protocol<Bounds>`."
-                            .formatted(type.getSimpleName()));
+                            .formatted(protocolClass.getSimpleName()));
         }
-        var bounds =
-                TypeToken.of(type).resolveType(Protocol.class.getTypeParameters()[0]).getRawType();
-        if (!bounds.isRecord()) {
+        var boundsClass =
+                TypeToken.of(protocolClass)
+                        .resolveType(Protocol.class.getTypeParameters()[0])
+                        .getRawType();
+        if (!boundsClass.isRecord()) {
             throw Mistake.malformed(
-                    type,
-                    "the bounds type of a protocol must be a record: " + bounds.getSimpleName(),
+                    protocolClass,
+                    "the bounds type of a protocol must be a record: "
+                            + boundsClass.getSimpleName(),
                     "Write `implements Protocol<%s.Bounds>` and a nested `record Bounds(…)`."
-                            .formatted(type.getSimpleName()));
+                            .formatted(protocolClass.getSimpleName()));
         }
-        var memberTypes = Stream.concat(parts(type), unnestedTypes.stream()).toList();
+        var memberTypes = Stream.concat(parts(protocolClass), unnestedTypes.stream()).toList();
         memberTypes.forEach(ModelAssertions::enable);
         var actions =
                 memberTypes.stream()
-                        .filter(each -> isConcreteSubtype(each, Action.class))
+                        .filter(memberType -> isConcreteSubtype(memberType, Action.class))
                         .map(ActionType::of)
                         .sorted(Comparator.comparing(ActionType::name))
                         .toList();
         var sharedTypes =
-                actions.stream().flatMap(a -> a.shared().stream()).collect(Collectors.toSet());
-        var context =
-                new ClaimType.Context(
-                        bounds,
+                actions.stream()
+                        .flatMap(action -> action.shared().stream())
+                        .collect(Collectors.toSet());
+        var modelTypes =
+                new ClaimType.ModelTypes(
+                        boundsClass,
                         sharedTypes,
-                        abstractions(
-                                memberTypes, new ClaimType.Context(bounds, sharedTypes, Map.of())));
+                        refinementsBySpecState(
+                                memberTypes,
+                                new ClaimType.ModelTypes(boundsClass, sharedTypes, Map.of())));
         return new Model(
-                (Class<? extends Protocol<?>>) type,
-                BoundsType.of((Class<? extends Record>) bounds),
+                (Class<? extends Protocol<?>>) protocolClass,
+                BoundsType.of((Class<? extends Record>) boundsClass),
                 actions,
                 memberTypes.stream()
-                        .filter(each -> isConcreteSubtype(each, Claim.class))
-                        .filter(each -> !isConcreteSubtype(each, StepConstraint.class))
-                        .map(each -> ClaimType.of(each, context))
+                        .filter(memberType -> isConcreteSubtype(memberType, Claim.class))
+                        .filter(memberType -> !isConcreteSubtype(memberType, StepConstraint.class))
+                        .map(memberType -> ClaimType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(ClaimType::name))
                         .toList(),
                 memberTypes.stream()
-                        .filter(each -> isConcreteSubtype(each, StepConstraint.class))
-                        .map(each -> StepLimit.of(each, bounds))
+                        .filter(memberType -> isConcreteSubtype(memberType, StepConstraint.class))
+                        .map(memberType -> StepLimit.of(memberType, boundsClass))
                         .sorted(Comparator.comparing(StepLimit::name))
                         .toList(),
                 memberTypes.stream()
-                        .filter(each -> isConcreteSubtype(each, Picture.class))
-                        .map(each -> PictureType.of(each, context))
+                        .filter(memberType -> isConcreteSubtype(memberType, Picture.class))
+                        .map(memberType -> PictureType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(PictureType::name))
                         .toList());
     }
@@ -143,46 +149,51 @@ public record Model(
     /// Returns the classes nested at any depth in a protocol and in its interfaces, except
     /// those of a nested specification. Those of its superclasses are included unless it hides
     /// them.
-    public static Stream<Class<?>> parts(Class<?> protocol) {
-        var ownTypes =
-                Stream.concat(Stream.of(protocol), interfaces(protocol))
-                        .flatMap(Model::nested)
+    public static Stream<Class<?>> parts(Class<?> protocolClass) {
+        var ownMemberTypes =
+                Stream.concat(Stream.of(protocolClass), modelInterfaces(protocolClass))
+                        .flatMap(Model::nestedClasses)
                         .distinct()
                         .toList();
-        var parent = protocol.getSuperclass();
-        if (parent == null || !Protocol.class.isAssignableFrom(parent)) {
-            return ownTypes.stream();
+        var superclass = protocolClass.getSuperclass();
+        if (superclass == null || !Protocol.class.isAssignableFrom(superclass)) {
+            return ownMemberTypes.stream();
         }
-        var names = ownTypes.stream().map(Class::getSimpleName).collect(Collectors.toSet());
+        var ownTypeNames =
+                ownMemberTypes.stream().map(Class::getSimpleName).collect(Collectors.toSet());
         return Stream.concat(
-                ownTypes.stream(),
-                parts(parent).filter(each -> !names.contains(each.getSimpleName())));
+                ownMemberTypes.stream(),
+                parts(superclass)
+                        .filter(memberType -> !ownTypeNames.contains(memberType.getSimpleName())));
     }
 
-    private static Stream<Class<?>> interfaces(Class<?> type) {
+    private static Stream<Class<?>> modelInterfaces(Class<?> type) {
         return Arrays.stream(type.getInterfaces())
-                .filter(each -> !each.getPackage().equals(Protocol.class.getPackage()))
-                .flatMap(each -> Stream.concat(Stream.of(each), interfaces(each)));
+                .filter(superinterface ->
+                        !superinterface.getPackage().equals(Protocol.class.getPackage()))
+                .flatMap(superinterface ->
+                        Stream.concat(Stream.of(superinterface), modelInterfaces(superinterface)));
     }
 
-    private static Stream<Class<?>> nested(Class<?> type) {
+    private static Stream<Class<?>> nestedClasses(Class<?> type) {
         return Arrays.stream(type.getDeclaredClasses())
-                .filter(each -> !Protocol.class.isAssignableFrom(each))
-                .flatMap(each -> Stream.concat(Stream.of(each), nested(each)));
+                .filter(memberType -> !Protocol.class.isAssignableFrom(memberType))
+                .flatMap(memberType ->
+                        Stream.concat(Stream.of(memberType), nestedClasses(memberType)));
     }
 
     /// Maps the state type of each specification to the refinement claim that computes that
     /// state.
-    private static Map<Class<?>, ClaimType> abstractions(
-            List<Class<?>> memberTypes, ClaimType.Context context) {
+    private static Map<Class<?>, ClaimType> refinementsBySpecState(
+            List<Class<?>> memberTypes, ClaimType.ModelTypes modelTypes) {
         var refinements = new LinkedHashMap<Class<?>, ClaimType>();
         for (var refinement : memberTypes) {
             if (isConcreteSubtype(refinement, Refinement.class)) {
-                var state =
+                var specStateClass =
                         TypeToken.of(refinement)
                                 .resolveType(Refinement.class.getTypeParameters()[0])
                                 .getRawType();
-                refinements.putIfAbsent(state, ClaimType.of(refinement, context));
+                refinements.putIfAbsent(specStateClass, ClaimType.of(refinement, modelTypes));
             }
         }
         return refinements;
@@ -198,21 +209,24 @@ public record Model(
     }
 
     /// Returns the model name for a protocol class.
-    public static String nameOf(Class<?> type) {
-        if (type.isAnonymousClass()) {
-            var parent = type.getSuperclass();
-            return nameOf(parent == null || parent == Object.class ? type.getNestHost() : parent);
+    public static String nameOf(Class<?> protocolClass) {
+        if (protocolClass.isAnonymousClass()) {
+            var superclass = protocolClass.getSuperclass();
+            return nameOf(
+                    superclass == null || superclass == Object.class
+                            ? protocolClass.getNestHost()
+                            : superclass);
         }
-        return CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, type.getSimpleName());
+        return CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, protocolClass.getSimpleName());
     }
 
     /// Instantiates the model with the given settings, and defaults for the other bounds.
     ///
-    /// @param network overrides the protocol's network, if present
+    /// @param networkOverride overrides the protocol's network, if present
     /// @throws IllegalArgumentException if a setting is unknown, invalid or out of range
     /// @throws MistakeException if the protocol is malformed
-    public Instance within(Map<String, String> settings, Optional<Network> network) {
-        return Instance.of(this, bounds.read(settings), network);
+    public Instance within(Map<String, String> settings, Optional<Network> networkOverride) {
+        return Instance.of(this, bounds.read(settings), networkOverride);
     }
 
     /// Instantiates the model with a value of its bounds record.
@@ -223,16 +237,23 @@ public record Model(
     }
 
     /// The same model, set up by this instance of its class.
-    public Model using(Protocol<?> instance) {
+    public Model using(Protocol<?> protocolInstance) {
         return new Model(
-                type, bounds, actions, claims, limits, pictures, Optional.of(type.cast(instance)));
+                type,
+                bounds,
+                actions,
+                claims,
+                limits,
+                pictures,
+                Optional.of(type.cast(protocolInstance)));
     }
 
     /// Returns true for an action that is omitted from generated code because it reads the
     /// search bounds, in a protocol that declares a separate parameters record.
     public boolean isOfSearch(ActionType action) {
         return bounds.parameters().isPresent()
-                && action.parameters().stream().anyMatch(p -> p.type() == bounds.record());
+                && action.parameters().stream()
+                        .anyMatch(parameter -> parameter.type() == bounds.record());
     }
 
     /// The action with this name.
@@ -249,30 +270,34 @@ public record Model(
     /// claims.
     ///
     /// @throws IllegalArgumentException if a name is unknown
-    public Model claiming(List<String> names) {
-        requireClaims(names);
+    public Model claiming(List<String> claimNames) {
+        requireKnownClaims(claimNames);
         return filterClaims(claim ->
                 claim.is(Constraint.class)
                         || claim.is(Final.class)
-                        || names.contains(claim.name()));
+                        || claimNames.contains(claim.name()));
     }
 
     /// Returns a copy with only the named reachability goals, or all goals if the list is
     /// empty.
     ///
     /// @throws IllegalArgumentException if a name is unknown
-    public Model aiming(List<String> goals) {
-        requireClaims(goals);
+    public Model aiming(List<String> goalNames) {
+        requireKnownClaims(goalNames);
         return filterClaims(claim ->
-                goals.isEmpty() || !claim.is(Reachable.class) || goals.contains(claim.name()));
+                goalNames.isEmpty()
+                        || !claim.is(Reachable.class)
+                        || goalNames.contains(claim.name()));
     }
 
     /// Returns a copy with the claims that these bounds enable; see [When].
-    Model enabledBy(Record boundsValue) {
-        var filteredModel = filterClaims(claim -> bounds.enables(boundsValue, claim.record()));
-        return filteredModel.withLimits(
+    Model withClaimsEnabledBy(Record boundsValue) {
+        var filteredModel =
+                filterClaims(claim -> bounds.isClaimEnabled(boundsValue, claim.record()));
+        return filteredModel.withStepConstraints(
                 limits.stream()
-                        .filter(limit -> bounds.enables(boundsValue, limit.record()))
+                        .filter(stepConstraint ->
+                                bounds.isClaimEnabled(boundsValue, stepConstraint.record()))
                         .toList());
     }
 
@@ -287,12 +312,12 @@ public record Model(
                 protocol);
     }
 
-    private Model withLimits(List<StepLimit> newLimits) {
-        return new Model(type, bounds, actions, claims, newLimits, pictures, protocol);
+    private Model withStepConstraints(List<StepLimit> newStepConstraints) {
+        return new Model(type, bounds, actions, claims, newStepConstraints, pictures, protocol);
     }
 
-    private void requireClaims(List<String> names) {
-        for (var name : names) {
+    private void requireKnownClaims(List<String> claimNames) {
+        for (var name : claimNames) {
             if (claim(name).isEmpty()) {
                 throw new IllegalArgumentException(
                         "no such property: %s; choose one of %s"

@@ -15,28 +15,28 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
     }
 
     @SuppressWarnings("unchecked")
-    static PictureType of(Class<?> record, ClaimType.Context context) {
-        if (!record.isRecord()) {
+    static PictureType of(Class<?> recordClass, ClaimType.ModelTypes modelTypes) {
+        if (!recordClass.isRecord()) {
             throw Mistake.malformed(
-                    record,
-                    "a picture must be a record: " + record.getSimpleName(),
+                    recordClass,
+                    "a picture must be a record: " + recordClass.getSimpleName(),
                     ("Write `record %s(…) implements Picture`; its components select"
                                     + " the parts of the state to draw.")
-                            .formatted(record.getSimpleName()));
+                            .formatted(recordClass.getSimpleName()));
         }
         var components =
-                Records.components(record).stream()
-                        .map(component -> ClaimType.component(component, context))
+                Records.components(recordClass).stream()
+                        .map(component -> ClaimType.classifyComponent(component, modelTypes))
                         .toList();
         if (components.stream().anyMatch(PictureType::isUnsupported)) {
             throw Mistake.malformed(
-                    record,
+                    recordClass,
                     "a picture cannot have a Change or a specification state as a component: "
-                            + record.getSimpleName(),
+                            + recordClass.getSimpleName(),
                     "Use At<…>, Packet<…>, Hosts<…>, Packets<…>, or the shared or"
                             + " ghost variables.");
         }
-        return new PictureType((Class<? extends Picture>) record, components);
+        return new PictureType((Class<? extends Picture>) recordClass, components);
     }
 
     private static boolean isUnsupported(Component component) {

@@ -15,7 +15,7 @@ import java.util.Map;
 /// Constructs records and reads their components by reflection.
 public final class Records {
 
-    private static final ClassValue<Constructor<?>> CONSTRUCTORS =
+    private static final ClassValue<Constructor<?>> CANONICAL_CONSTRUCTORS =
             new ClassValue<>() {
                 @Override
                 protected Constructor<?> computeValue(Class<?> type) {
@@ -24,7 +24,7 @@ public final class Records {
             };
 
     /// Cached because reflection copies the components on every call.
-    private static final ClassValue<List<RecordComponent>> COMPONENTS =
+    private static final ClassValue<List<RecordComponent>> COMPONENTS_BY_CLASS =
             new ClassValue<>() {
                 @Override
                 protected List<RecordComponent> computeValue(Class<?> type) {
@@ -35,25 +35,25 @@ public final class Records {
     private Records() {}
 
     /// The components of a record, which are quick to read with [#get].
-    public static List<RecordComponent> components(Class<?> record) {
-        return COMPONENTS.get(record);
+    public static List<RecordComponent> components(Class<?> recordClass) {
+        return COMPONENTS_BY_CLASS.get(recordClass);
     }
 
     /// The record with these components.
     ///
     /// @throws IllegalArgumentException when its constructor rejects them
-    public static <R> R construct(Class<R> record, Object... components) {
-        return construct(constructor(record), components);
+    public static <R> R construct(Class<R> recordClass, Object... componentValues) {
+        return construct(constructor(recordClass), componentValues);
     }
 
     /// Calls a record's constructor with these components.
     ///
     /// @throws IllegalArgumentException if the constructor rejects them
-    public static <R> R construct(Constructor<R> constructor, Object... components) {
+    public static <R> R construct(Constructor<R> constructor, Object... componentValues) {
         try {
-            return constructor.newInstance(components);
+            return constructor.newInstance(componentValues);
         } catch (InvocationTargetException e) {
-            throw BoundsType.rejected(constructor.getDeclaringClass(), e);
+            throw BoundsType.toRejectionError(constructor.getDeclaringClass(), e);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot instantiate " + constructor.getName(), e);
         }
@@ -61,21 +61,22 @@ public final class Records {
 
     /// The canonical constructor of a record.
     @SuppressWarnings("unchecked") // The constructor kept for a class is one of that class.
-    public static <R> Constructor<R> constructor(Class<R> record) {
-        return (Constructor<R>) CONSTRUCTORS.get(record);
+    public static <R> Constructor<R> constructor(Class<R> recordClass) {
+        return (Constructor<R>) CANONICAL_CONSTRUCTORS.get(recordClass);
     }
 
-    private static Constructor<?> findConstructor(Class<?> record) {
-        var types =
-                Arrays.stream(record.getRecordComponents())
+    private static Constructor<?> findConstructor(Class<?> recordClass) {
+        var componentTypes =
+                Arrays.stream(recordClass.getRecordComponents())
                         .map(RecordComponent::getType)
                         .toArray(Class<?>[]::new);
         try {
-            var constructor = record.getDeclaredConstructor(types);
+            var constructor = recordClass.getDeclaredConstructor(componentTypes);
             constructor.setAccessible(true);
             return constructor;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException(record.getName() + " has no canonical constructor", e);
+            throw new IllegalStateException(
+                    recordClass.getName() + " has no canonical constructor", e);
         }
     }
 

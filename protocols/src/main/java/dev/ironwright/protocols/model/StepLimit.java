@@ -21,16 +21,16 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
     sealed interface Seen {
 
         /// The action, when it is of this type.
-        record TheAction(Class<?> type) implements Seen {}
+        record ActionBinding(Class<?> actionClass) implements Seen {}
 
         /// The state of this type before and after the step.
-        record TheChange(Class<?> state) implements Seen {}
+        record ChangeBinding(Class<?> stateClass) implements Seen {}
 
         /// The packet that is received, when its message is of this type.
-        record ThePacket(Class<?> message) implements Seen {}
+        record PacketBinding(Class<?> messageClass) implements Seen {}
 
         /// The bounds of the search.
-        record TheBounds() implements Seen {}
+        record BoundsBinding() implements Seen {}
     }
 
     /// The constraint's name: the record's simple name.
@@ -39,35 +39,38 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
     }
 
     @SuppressWarnings("unchecked")
-    static StepLimit of(Class<?> record, Class<?> bounds) {
-        if (!record.isRecord()) {
+    static StepLimit of(Class<?> recordClass, Class<?> boundsClass) {
+        if (!recordClass.isRecord()) {
             throw Mistake.malformed(
-                    record,
-                    "a claim must be a record: " + record.getSimpleName(),
+                    recordClass,
+                    "a claim must be a record: " + recordClass.getSimpleName(),
                     ("Write `record %s(…) implements StepConstraint`; its components"
                                     + " select the parts of the step to test.")
-                            .formatted(record.getSimpleName()));
+                            .formatted(recordClass.getSimpleName()));
         }
         return new StepLimit(
-                (Class<? extends StepConstraint>) record,
-                Records.components(record).stream().map(c -> bindingOf(c, bounds)).toList());
+                (Class<? extends StepConstraint>) recordClass,
+                Records.components(recordClass).stream()
+                        .map(component -> bindingOf(component, boundsClass))
+                        .toList());
     }
 
-    private static Seen bindingOf(RecordComponent component, Class<?> bounds) {
+    private static Seen bindingOf(RecordComponent component, Class<?> boundsClass) {
         var rawType = component.getType();
-        if (rawType == bounds) {
-            return new Seen.TheBounds();
+        if (rawType == boundsClass) {
+            return new Seen.BoundsBinding();
         }
         if (Action.class.isAssignableFrom(rawType)) {
-            return new Seen.TheAction(rawType);
+            return new Seen.ActionBinding(rawType);
         }
         if (component.getGenericType() instanceof ParameterizedType parameterizedType) {
-            var argument = TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
+            var typeArgument =
+                    TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
             if (rawType == Change.class) {
-                return new Seen.TheChange(argument);
+                return new Seen.ChangeBinding(typeArgument);
             }
             if (rawType == Packet.class) {
-                return new Seen.ThePacket(argument);
+                return new Seen.PacketBinding(typeArgument);
             }
         }
         throw Mistake.malformed(

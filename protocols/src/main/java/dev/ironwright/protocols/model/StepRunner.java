@@ -28,67 +28,76 @@ import java.util.Optional;
 public final class StepRunner {
 
     /// The placeholder host id of the shared variables.
-    static final HostId SHARED = new HostId("shared", 0);
+    static final HostId SHARED_VARIABLES_ID = new HostId("shared", 0);
 
     private final Record bounds;
-    private final List<StepLimit> limits;
+    private final List<StepLimit> stepConstraints;
 
     public StepRunner(Instance instance) {
         this(instance, instance.model().limits());
     }
 
     /// A runner that applies only the given step constraints.
-    public StepRunner(Instance instance, List<StepLimit> limits) {
+    public StepRunner(Instance instance, List<StepLimit> stepConstraints) {
         bounds = instance.bounds();
-        this.limits = List.copyOf(limits);
+        this.stepConstraints = List.copyOf(stepConstraints);
     }
 
     /// A candidate transition to test against the step constraints.
     ///
-    /// @param read the action's additional input: a packet, inbox, host or the shared variables
-    private record Candidate(
-            Action<?> action, Object state, Object read, HostId self, Move<?> move) {
+    /// @param extraInput the action's additional input: a packet, inbox, host or the shared
+    ///     variables
+    private record CandidateStep(
+            Action<?> action, Object state, Object extraInput, HostId actingHost, Move<?> move) {
 
-        Optional<Object> value(Seen component, Record bounds) {
-            return switch (component) {
-                case Seen.TheBounds _ -> Optional.of(bounds);
-                case Seen.TheAction(var type) ->
+        Optional<Object> valueFor(Seen binding, Record bounds) {
+            return switch (binding) {
+                case Seen.BoundsBinding _ -> Optional.of(bounds);
+                case Seen.ActionBinding(var type) ->
                         Optional.<Object>of(action).filter(type::isInstance);
-                case Seen.ThePacket(var message) ->
-                        Optional.of(read)
+                case Seen.PacketBinding(var messageClass) ->
+                        Optional.of(extraInput)
                                 .filter(it ->
                                         it instanceof Packet<?> packet
-                                                && message.isInstance(packet.message()));
-                case Seen.TheChange(var type) -> change(type);
+                                                && messageClass.isInstance(packet.message()));
+                case Seen.ChangeBinding(var type) -> changeOf(type);
             };
         }
 
-        private Optional<Object> change(Class<?> type) {
-            if (type.isInstance(state)) {
-                return Optional.of(new Change<>(self, state, move.next()));
+        private Optional<Object> changeOf(Class<?> stateClass) {
+            if (stateClass.isInstance(state)) {
+                return Optional.of(new Change<>(actingHost, state, move.next()));
             }
-            if (read instanceof At<?>(var id, var otherState) && type.isInstance(otherState)) {
-                return Optional.of(new Change<>(id, otherState, move.shared().orElse(otherState)));
+            if (extraInput instanceof At<?>(var otherHostId, var otherState)
+                    && stateClass.isInstance(otherState)) {
+                return Optional.of(
+                        new Change<>(otherHostId, otherState, move.shared().orElse(otherState)));
             }
-            return action instanceof HostSharedAction<?, ?> && type.isInstance(read)
-                    ? Optional.of(new Change<>(SHARED, read, move.shared().orElse(read)))
+            return action instanceof HostSharedAction<?, ?> && stateClass.isInstance(extraInput)
+                    ? Optional.of(
+                            new Change<>(
+                                    SHARED_VARIABLES_ID,
+                                    extraInput,
+                                    move.shared().orElse(extraInput)))
                     : Optional.empty();
         }
     }
 
     /// Evaluates an action without applying step constraints.
     ///
-    /// @param read the action's additional input: a packet, inbox, host or the shared variables
+    /// @param extraInput the action's additional input: a packet, inbox, host or the shared
+    ///     variables
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public static Outcome<?> evaluate(Action<?> action, Object state, Object read, Local at) {
+    public static Outcome<?> evaluate(
+            Action<?> action, Object state, Object extraInput, Local local) {
         return switch (action) {
-            case HostAction a -> a.step(state, at);
-            case Receive a -> a.step(state, (Packet) read, at);
-            case ReadInbox a -> a.step(state, (Inbox) read, at);
-            case PairAction a -> a.step(state, (At) read, at);
-            case HostSharedAction a -> a.step(state, read, at);
-            case SharedAction a -> a.step(state);
-            case ReadHosts a -> a.step(state, (Hosts) read);
+            case HostAction typedAction -> typedAction.step(state, local);
+            case Receive typedAction -> typedAction.step(state, (Packet) extraInput, local);
+            case ReadInbox typedAction -> typedAction.step(state, (Inbox) extraInput, local);
+            case PairAction typedAction -> typedAction.step(state, (At) extraInput, local);
+            case HostSharedAction typedAction -> typedAction.step(state, extraInput, local);
+            case SharedAction typedAction -> typedAction.step(state);
+            case ReadHosts typedAction -> typedAction.step(state, (Hosts) extraInput);
         };
     }
 
@@ -96,78 +105,98 @@ public final class StepRunner {
     ///
     /// @throws MistakeException if a constraint throws
     public Outcome<?> applyStepConstraints(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
-        if (limits.isEmpty()) {
+            Action<?> action, Object state, Object extraInput, Local local, Outcome<?> outcome) {
+        if (stepConstraints.isEmpty()) {
             return outcome;
         }
-        var self = ActionType.isOfNoHost(action.getClass()) ? SHARED : at.self();
+        var actingHost =
+                ActionType.isOfNoHost(action.getClass()) ? SHARED_VARIABLES_ID : local.self();
         return switch (outcome) {
             case Outcome.Skip<?> skip -> skip;
             case Outcome.Stay<?> stay ->
-                    firstViolated(new Candidate(action, state, read, self, Outcome.to(state)))
-                            .<Outcome<?>>map(StepRunner::skip)
+                    firstViolatedConstraint(
+                                    new CandidateStep(
+                                            action,
+                                            state,
+                                            extraInput,
+                                            actingHost,
+                                            Outcome.to(state)))
+                            .<Outcome<?>>map(StepRunner::skipOutcomeFor)
                             .orElse(stay);
             case Move<?> move ->
-                    firstViolated(new Candidate(action, state, read, self, move))
-                            .<Outcome<?>>map(StepRunner::skip)
+                    firstViolatedConstraint(
+                                    new CandidateStep(action, state, extraInput, actingHost, move))
+                            .<Outcome<?>>map(StepRunner::skipOutcomeFor)
                             .orElse(move);
-            case Outcome.OneOf<?> choice -> filterMoves(action, state, read, self, choice);
+            case Outcome.OneOf<?> choice ->
+                    removeViolatingMoves(action, state, extraInput, actingHost, choice);
         };
     }
 
     /// @deprecated use [#evaluate]
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public static Outcome<?> answer(Action<?> action, Object state, Object read, Local at) {
-        return evaluate(action, state, read, at);
+    public static Outcome<?> answer(
+            Action<?> action, Object state, Object extraInput, Local local) {
+        return evaluate(action, state, extraInput, local);
     }
 
     /// @deprecated use [#applyStepConstraints]
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> taken(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
-        return applyStepConstraints(action, state, read, at, outcome);
+            Action<?> action, Object state, Object extraInput, Local local, Outcome<?> outcome) {
+        return applyStepConstraints(action, state, extraInput, local, outcome);
     }
 
-    private <S> Outcome<?> filterMoves(
-            Action<?> action, Object state, Object read, HostId self, Outcome.OneOf<S> choice) {
+    private <S> Outcome<?> removeViolatingMoves(
+            Action<?> action,
+            Object state,
+            Object extraInput,
+            HostId actingHost,
+            Outcome.OneOf<S> choice) {
         var allowedMoves = new ArrayList<Move<S>>();
-        var reasons = new ArrayList<StepConstraint>();
+        var violatedConstraints = new ArrayList<StepConstraint>();
         for (var move : choice.moves()) {
-            var violated = firstViolated(new Candidate(action, state, read, self, move));
-            violated.ifPresentOrElse(reasons::add, () -> allowedMoves.add(move));
+            var violatedConstraint =
+                    firstViolatedConstraint(
+                            new CandidateStep(action, state, extraInput, actingHost, move));
+            violatedConstraint.ifPresentOrElse(
+                    violatedConstraints::add, () -> allowedMoves.add(move));
         }
-        if (reasons.isEmpty()) {
+        if (violatedConstraints.isEmpty()) {
             return choice;
         }
-        return allowedMoves.isEmpty() ? skip(reasons.getFirst()) : Outcome.oneOf(allowedMoves);
+        return allowedMoves.isEmpty()
+                ? skipOutcomeFor(violatedConstraints.getFirst())
+                : Outcome.oneOf(allowedMoves);
     }
 
-    private static Outcome<?> skip(StepConstraint constraint) {
+    private static Outcome<?> skipOutcomeFor(StepConstraint constraint) {
         return new Outcome.Skip<>("bounds: " + constraint.reason());
     }
 
     /// Returns the first step constraint that the step violates, if any.
-    private Optional<StepConstraint> firstViolated(Candidate step) {
-        return limits.stream()
-                .flatMap(limit -> instantiate(limit, step).stream())
+    private Optional<StepConstraint> firstViolatedConstraint(CandidateStep step) {
+        return stepConstraints.stream()
+                .flatMap(constraintType -> instantiateConstraint(constraintType, step).stream())
                 .filter(constraint -> !holds(constraint))
                 .findFirst();
     }
 
     /// Instantiates a step constraint with the values of a step. Returns empty if the
     /// constraint does not apply to the step.
-    private Optional<StepConstraint> instantiate(StepLimit limit, Candidate step) {
-        var values = new Object[limit.components().size()];
-        for (int i = 0; i < values.length; i++) {
-            var value = step.value(limit.components().get(i), bounds);
+    private Optional<StepConstraint> instantiateConstraint(
+            StepLimit constraintType, CandidateStep step) {
+        var componentValues = new Object[constraintType.components().size()];
+        for (int i = 0; i < componentValues.length; i++) {
+            var value = step.valueFor(constraintType.components().get(i), bounds);
             if (value.isEmpty()) {
                 return Optional.empty();
             }
-            values[i] = value.get();
+            componentValues[i] = value.get();
         }
-        return Optional.of(Records.construct(limit.record(), values));
+        return Optional.of(Records.construct(constraintType.record(), componentValues));
     }
 
     private boolean holds(StepConstraint constraint) {

@@ -7,23 +7,23 @@ import java.util.Locale;
 /// Suggests a cause and remedy for common exceptions thrown by model code.
 public final class UsualCause {
 
-    private static final String OVERFLOW =
+    private static final String OVERFLOW_ADVICE =
             "A number overflowed its type. Limit it with a guard or a Constraint, or"
                     + " use long. If wrap-around is intended, as in a hash, mask the result: (a"
                     + " * 31 + b) & 0xffff.";
 
-    private static final String ASSERTION =
+    private static final String ASSERTION_ADVICE =
             "An assert statement of the model failed. Correct the protocol or the assertion.";
 
     private UsualCause() {}
 
-    /// Returns advice for the exception, or `otherwise` if it is not a recognized kind.
-    public static String of(Throwable exception, String otherwise) {
+    /// Returns advice for the exception, or `defaultAdvice` if it is not a recognized kind.
+    public static String of(Throwable exception, String defaultAdvice) {
         return switch (exception) {
-            case NotOneHostException notOne -> notOne.usualCause();
-            case ArithmeticException _ when isOverflow(exception) -> OVERFLOW;
-            case AssertionError _ -> ASSERTION;
-            default -> otherwise;
+            case NotOneHostException notOneHostException -> notOneHostException.usualCause();
+            case ArithmeticException _ when isOverflow(exception) -> OVERFLOW_ADVICE;
+            case AssertionError _ -> ASSERTION_ADVICE;
+            default -> defaultAdvice;
         };
     }
 

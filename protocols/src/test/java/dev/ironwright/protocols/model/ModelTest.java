@@ -16,7 +16,7 @@ import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +148,6 @@ class ModelTest {
                                 Counters.StaysSmall.class)
                         .map(ClassFiles::internalName)
                         .toList(),
-                List.copyOf(ClassIndex.roots(model)));
+                List.copyOf(ModelClassIndex.rootClassNames(model)));
     }
 }

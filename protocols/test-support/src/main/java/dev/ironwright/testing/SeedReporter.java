@@ -14,8 +14,8 @@ public final class SeedReporter implements TestWatcher {
                         + "."
                         + context.getRequiredTestMethod().getName()
                         + " failed with -D"
-                        + Seeds.PROPERTY
+                        + Seeds.SEED_PROPERTY
                         + "="
-                        + Seeds.base());
+                        + Seeds.baseSeed());
     }
 }

@@ -6,36 +6,36 @@ import java.util.Random;
 /// property `tests.seed` sets it.
 public final class Seeds {
 
-    static final String PROPERTY = "tests.seed";
+    static final String SEED_PROPERTY = "tests.seed";
 
     private Seeds() {}
 
     /// Returns the base seed.
     ///
     /// @throws NumberFormatException if the property is not an `int`
-    public static int base() {
-        var text = System.getProperty(PROPERTY, "0");
+    public static int baseSeed() {
+        var text = System.getProperty(SEED_PROPERTY, "0");
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException _) {
             throw new NumberFormatException(
                     "-D%s must be a 32-bit integer, but is \"%s\"; write for example -D%1$s=1000"
-                            .formatted(PROPERTY, text));
+                            .formatted(SEED_PROPERTY, text));
         }
     }
 
     /// Returns the seed with the given index.
-    public static long of(long index) {
-        return base() + index;
+    public static long of(long seedIndex) {
+        return baseSeed() + seedIndex;
     }
 
     /// Returns the seed with the given index, for generators that take an `int`.
-    public static int ofInt(int index) {
-        return base() + index;
+    public static int ofInt(int seedIndex) {
+        return baseSeed() + seedIndex;
     }
 
     /// Returns a generator that starts from the seed with the given index.
-    public static Random random(long index) {
-        return new Random(of(index));
+    public static Random random(long seedIndex) {
+        return new Random(of(seedIndex));
     }
 }

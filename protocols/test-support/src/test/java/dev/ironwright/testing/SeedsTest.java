@@ -16,24 +16,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 class SeedsTest {
-    private final int originalBase = Seeds.base();
+    private final int originalBase = Seeds.baseSeed();
     private final PrintStream originalErr = System.err;
 
     @AfterEach
     void restore() {
-        System.setProperty(Seeds.PROPERTY, Integer.toString(originalBase));
+        System.setProperty(Seeds.SEED_PROPERTY, Integer.toString(originalBase));
         System.setErr(originalErr);
     }
 
     @Test
     void seedEqualsItsIndexByDefault() {
-        System.clearProperty(Seeds.PROPERTY);
+        System.clearProperty(Seeds.SEED_PROPERTY);
         assertEquals(7, Seeds.of(7));
     }
 
     @Test
     void baseOffsetsEverySeed() {
-        System.setProperty(Seeds.PROPERTY, "1000");
+        System.setProperty(Seeds.SEED_PROPERTY, "1000");
         assertEquals(1007, Seeds.of(7));
         assertEquals(1007, Seeds.ofInt(7));
         assertEquals(new Random(1007).nextLong(), Seeds.random(7).nextLong());
@@ -41,7 +41,7 @@ class SeedsTest {
 
     @Test
     void malformedBaseIsRejected() {
-        System.setProperty(Seeds.PROPERTY, "today");
+        System.setProperty(Seeds.SEED_PROPERTY, "today");
         assertEquals(
                 "-Dtests.seed must be a 32-bit integer, but is \"today\"; write for example"
                         + " -Dtests.seed=1000",
@@ -58,7 +58,7 @@ class SeedsTest {
 
     @Test
     void failingTestPrintsTheBaseSeed() {
-        System.setProperty(Seeds.PROPERTY, "1000");
+        System.setProperty(Seeds.SEED_PROPERTY, "1000");
         var printed = new ByteArrayOutputStream();
         System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
         LauncherFactory.create()

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class BoundField {
 
     /// The input control used to edit a bound.
-    public enum Kind {
+    public enum InputControl {
         CHECK,
         CHOICE,
         NUMBER,
@@ -24,36 +24,36 @@ public final class BoundField {
 
     private final Bound bound;
     private final String initialText;
-    private final String doc;
+    private final String docComment;
     private final StringProperty text;
-    private final ObservableValue<String> problem;
+    private final ObservableValue<String> validationError;
 
     /// @param initialText the value after a reset: the variant's setting, or else the bound's
     /// default
-    /// @param doc the bound's doc comment, or empty
-    BoundField(Bound bound, String initialText, String doc) {
+    /// @param docComment the bound's doc comment, or empty
+    BoundField(Bound bound, String initialText, String docComment) {
         this.bound = bound;
         this.initialText = initialText;
-        this.doc = doc;
+        this.docComment = docComment;
         this.text = new SimpleStringProperty(initialText);
-        this.problem = text.map(this::validate);
+        this.validationError = text.map(this::validationErrorFor);
     }
 
     public String name() {
         return bound.name();
     }
 
-    public Kind kind() {
+    public InputControl inputControl() {
         if (bound.list()) {
-            return Kind.TEXT;
+            return InputControl.TEXT;
         }
         if (bound.element() == boolean.class || bound.element() == Boolean.class) {
-            return Kind.CHECK;
+            return InputControl.CHECK;
         }
         if (bound.element().isEnum()) {
-            return Kind.CHOICE;
+            return InputControl.CHOICE;
         }
-        return bound.element() == String.class ? Kind.TEXT : Kind.NUMBER;
+        return bound.element() == String.class ? InputControl.TEXT : InputControl.NUMBER;
     }
 
     /// The value, in command-line syntax.
@@ -62,28 +62,28 @@ public final class BoundField {
     }
 
     /// The validation error, or an empty string.
-    public ObservableValue<String> problem() {
-        return problem;
+    public ObservableValue<String> validationError() {
+        return validationError;
     }
 
     /// Describes the allowed values, or returns an empty string if unrestricted.
-    public String hint() {
-        var number = bound.element() != String.class && kind() != Kind.CHECK;
+    public String allowedValuesHint() {
+        var isNumeric = bound.element() != String.class && inputControl() != InputControl.CHECK;
         var hasRange = bound.min() > Integer.MIN_VALUE || bound.max() < Integer.MAX_VALUE;
-        var range = number && hasRange && !bound.element().isEnum() ? bound.range() : "";
+        var rangeText = isNumeric && hasRange && !bound.element().isEnum() ? bound.range() : "";
         if (bound.list() && bound.element() == String.class) {
             return "a list such as a,b; escape commas as \\,";
         }
         if (bound.list()) {
-            return range.isEmpty() ? "a list such as 3,1,2" : "a list of " + range;
+            return rangeText.isEmpty() ? "a list such as 3,1,2" : "a list of " + rangeText;
         }
-        return range;
+        return rangeText;
     }
 
     /// The constants of an enum, by their names.
-    public List<String> choices() {
+    public List<String> enumConstantNames() {
         return Arrays.stream(bound.element().getEnumConstants())
-                .map(each -> ((Enum<?>) each).name())
+                .map(constant -> ((Enum<?>) constant).name())
                 .toList();
     }
 
@@ -97,19 +97,19 @@ public final class BoundField {
     }
 
     /// Returns true if the value is the one that a reset restores.
-    boolean isInitial() {
+    boolean hasInitialValue() {
         return text.get().strip().equals(initialText);
     }
 
-    public String doc() {
-        return doc;
+    public String docComment() {
+        return docComment;
     }
 
     void reset() {
         text.set(initialText);
     }
 
-    Optional<Long> number() {
+    Optional<Long> numericValue() {
         try {
             return Optional.of(Long.parseLong(text.get().strip()));
         } catch (NumberFormatException _) {
@@ -119,11 +119,11 @@ public final class BoundField {
 
     /// Adds to a numeric value, clamping the result to the bound's range.
     public void increment(long delta) {
-        var current = number().orElse(Long.parseLong(bound.initial().strip()));
-        text.set(String.valueOf(Math.clamp(current + delta, bound.min(), bound.max())));
+        var currentValue = numericValue().orElse(Long.parseLong(bound.initial().strip()));
+        text.set(String.valueOf(Math.clamp(currentValue + delta, bound.min(), bound.max())));
     }
 
-    private String validate(String value) {
+    private String validationErrorFor(String value) {
         if (!bound.list() && value.isBlank()) {
             return "needs a value";
         }
@@ -136,14 +136,14 @@ public final class BoundField {
     }
 
     private String describeValidValues() {
-        return switch (kind()) {
+        return switch (inputControl()) {
             case CHECK -> "must be true or false";
-            case CHOICE -> "must be one of " + String.join(", ", choices());
+            case CHOICE -> "must be one of " + String.join(", ", enumConstantNames());
             case NUMBER ->
-                    hint().isEmpty()
+                    allowedValuesHint().isEmpty()
                             ? "must be an integer"
                             : "must be an integer from " + bound.range().replace("..", " to ");
-            case TEXT -> hint();
+            case TEXT -> allowedValuesHint();
         };
     }
 }

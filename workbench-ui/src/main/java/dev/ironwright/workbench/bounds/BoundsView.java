@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.bounds;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.CopyField;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -21,89 +21,95 @@ import java.util.List;
 /// The search form: bounds, claims, options, the Run button and the equivalent command line.
 public final class BoundsView extends VBox {
 
-    private final VBox fields = new VBox();
+    private final VBox fieldsBox = new VBox();
 
     /// @param disabledReason why Run is disabled, or an empty string
-    public BoundsView(FormViewModel model, ObservableValue<String> disabledReason, Button run) {
+    public BoundsView(
+            SearchFormViewModel formModel,
+            ObservableValue<String> disabledReason,
+            Button runButton) {
         getStyleClass().add("bounds");
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.SLIDERS,
                         "No bounds yet",
                         "Open a model that compiles to set its bounds, such as the"
                                 + " number of hosts.");
-        var scroll = new ScrollPane();
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().add("form-scroll");
-        VBox.setVgrow(scroll, Priority.ALWAYS);
+        var scrollPane = new ScrollPane();
+        scrollPane.setFitToWidth(true);
+        scrollPane.getStyleClass().add("form-scroll");
+        VBox.setVgrow(scrollPane, Priority.ALWAYS);
         VBox.setVgrow(placeholder, Priority.ALWAYS);
-        fields.getStyleClass().add("form-fields");
-        model.bounds().fieldsProperty().subscribe(this::showFields);
-        model.bounds()
+        fieldsBox.getStyleClass().add("form-fields");
+        formModel.bounds().fieldsProperty().subscribe(this::showFields);
+        formModel
+                .bounds()
                 .hasModelProperty()
-                .subscribe(visible -> {
-                    if (visible && scroll.getContent() == null) {
-                        scroll.setContent(form(model));
+                .subscribe(hasModel -> {
+                    if (hasModel && scrollPane.getContent() == null) {
+                        scrollPane.setContent(createForm(formModel));
                     }
-                    Panes.show(scroll, visible);
-                    Panes.show(placeholder, !visible);
+                    Panes.setShown(scrollPane, hasModel);
+                    Panes.setShown(placeholder, !hasModel);
                 });
         Panes.addWhenShown(
                 this,
-                header(model),
-                scroll,
+                createHeader(formModel),
+                scrollPane,
                 placeholder,
-                footer(model.command(), disabledReason, run));
+                createFooter(formModel.commandLine(), disabledReason, runButton));
     }
 
-    private VBox form(FormViewModel model) {
+    private VBox createForm(SearchFormViewModel formModel) {
         var form =
                 new VBox(
-                        fields,
-                        new ClaimSelectionView(model.claims()),
-                        new OptionsView(model.options()));
+                        fieldsBox,
+                        new ClaimSelectionView(formModel.claims()),
+                        new OptionsView(formModel.options()));
         form.getStyleClass().add("form");
         return form;
     }
 
-    private static HBox header(FormViewModel model) {
-        var reset =
-                Buttons.icon(
+    private static HBox createHeader(SearchFormViewModel formModel) {
+        var resetButton =
+                Buttons.iconButton(
                         Feather.ROTATE_CCW,
                         "Reset bounds, claims and options to their defaults",
-                        model::reset);
-        var header = new HBox(Panes.heading("Bounds"), Panes.spacer(), reset);
+                        formModel::reset);
+        var header = new HBox(Panes.headingLabel("Bounds"), Panes.spacer(), resetButton);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         return header;
     }
 
-    private static VBox footer(
-            ObservableValue<String> command, ObservableValue<String> disabledReason, Button run) {
-        run.setMaxWidth(Double.MAX_VALUE);
-        run.getStyleClass().add("run-wide");
+    private static VBox createFooter(
+            ObservableValue<String> commandLine,
+            ObservableValue<String> disabledReason,
+            Button runButton) {
+        runButton.setMaxWidth(Double.MAX_VALUE);
+        runButton.getStyleClass().add("run-wide");
         var reasonLabel = new Label();
         reasonLabel.setWrapText(true);
         reasonLabel.setMinHeight(USE_PREF_SIZE);
         reasonLabel.getStyleClass().add("hindrance");
         reasonLabel.textProperty().bind(disabledReason);
-        disabledReason.subscribe(text -> Panes.show(reasonLabel, !text.isEmpty()));
-        var commandBox = new VBox(4, Panes.heading("Equivalent command"));
+        disabledReason.subscribe(text -> Panes.setShown(reasonLabel, !text.isEmpty()));
+        var commandBox = new VBox(4, Panes.headingLabel("Equivalent command"));
         commandBox
                 .getChildren()
                 .add(
-                        CopyField.block(
-                                command,
+                        CopyableTextField.multiLine(
+                                commandLine,
                                 "Runs the same check in a terminal, from the project folder."));
-        command.subscribe(text -> Panes.show(commandBox, !text.isEmpty()));
+        commandLine.subscribe(text -> Panes.setShown(commandBox, !text.isEmpty()));
         var footer = new VBox();
-        Panes.addWhenShown(footer, reasonLabel, run, commandBox);
+        Panes.addWhenShown(footer, reasonLabel, runButton, commandBox);
         footer.getStyleClass().add("form-foot");
         return footer;
     }
 
     private void showFields(List<BoundField> boundFields) {
-        Panes.show(fields, !boundFields.isEmpty());
-        fields.getChildren().setAll(boundFields.stream().map(FieldView::new).toList());
+        Panes.setShown(fieldsBox, !boundFields.isEmpty());
+        fieldsBox.getChildren().setAll(boundFields.stream().map(BoundFieldView::new).toList());
     }
 }

@@ -20,13 +20,13 @@ public final class BoundsViewModel {
 
     private final ReadOnlyObjectWrapper<List<BoundField>> fields =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Map<String, String>> settings =
+    private final ReadOnlyObjectWrapper<Map<String, String>> nonDefaultSettings =
             new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Map<String, String>> commandLineSettings =
             new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyBooleanWrapper hasModel = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private Optional<BoundsType> type = Optional.empty();
+    private final ReadOnlyStringWrapper validationError = new ReadOnlyStringWrapper("");
+    private Optional<BoundsType> boundsType = Optional.empty();
 
     /// One field for each bound; replaced when another model is shown.
     public ReadOnlyObjectProperty<List<BoundField>> fieldsProperty() {
@@ -39,28 +39,28 @@ public final class BoundsViewModel {
     }
 
     /// The first validation error, or an empty string.
-    public ReadOnlyStringProperty problemProperty() {
-        return problem.getReadOnlyProperty();
+    public ReadOnlyStringProperty validationErrorProperty() {
+        return validationError.getReadOnlyProperty();
     }
 
     /// Shows the bounds of a model.
     ///
     /// @param initialValues the settings of the open variant
     /// @param previousValues the values entered before the model was edited, which are kept
-    /// @param docs the doc comment of each bound
-    public void show(
-            BoundsType bounds,
+    /// @param docsByBound the doc comment of each bound
+    public void showBounds(
+            BoundsType shownBoundsType,
             Map<String, String> initialValues,
             Map<String, String> previousValues,
-            Map<String, String> docs) {
-        type = Optional.of(bounds);
+            Map<String, String> docsByBound) {
+        boundsType = Optional.of(shownBoundsType);
         var newFields =
-                bounds.bounds().stream()
-                        .map(b ->
+                shownBoundsType.bounds().stream()
+                        .map(bound ->
                                 new BoundField(
-                                        b,
-                                        initialValues.getOrDefault(b.name(), b.initial()),
-                                        docs.getOrDefault(b.name(), "")))
+                                        bound,
+                                        initialValues.getOrDefault(bound.name(), bound.initial()),
+                                        docsByBound.getOrDefault(bound.name(), "")))
                         .toList();
         for (var field : newFields) {
             Optional.ofNullable(previousValues.get(field.name()))
@@ -72,7 +72,7 @@ public final class BoundsViewModel {
     }
 
     public void clear() {
-        type = Optional.empty();
+        boundsType = Optional.empty();
         fields.set(List.of());
         validate();
     }
@@ -82,8 +82,8 @@ public final class BoundsViewModel {
     }
 
     /// The values that differ from the model's defaults, in form order.
-    public ReadOnlyObjectProperty<Map<String, String>> settingsProperty() {
-        return settings.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Map<String, String>> nonDefaultSettingsProperty() {
+        return nonDefaultSettings.getReadOnlyProperty();
     }
 
     /// The values that a command line must set, given the variant's own defaults.
@@ -101,33 +101,35 @@ public final class BoundsViewModel {
     }
 
     /// Returns the text of every field, by the name of its bound.
-    public Map<String, String> values() {
-        var values = new LinkedHashMap<String, String>();
-        fields.get().forEach(field -> values.put(field.name(), field.textProperty().get()));
-        return values;
+    public Map<String, String> textsByBound() {
+        var textsByBound = new LinkedHashMap<String, String>();
+        fields.get().forEach(field -> textsByBound.put(field.name(), field.textProperty().get()));
+        return textsByBound;
     }
 
     private void validate() {
-        settings.set(valuesExcept(BoundField::isModelDefault));
-        commandLineSettings.set(valuesExcept(BoundField::isInitial));
-        hasModel.set(type.isPresent());
-        if (type.isEmpty()) {
-            problem.set("");
+        nonDefaultSettings.set(valuesExcept(BoundField::isModelDefault));
+        commandLineSettings.set(valuesExcept(BoundField::hasInitialValue));
+        hasModel.set(boundsType.isPresent());
+        if (boundsType.isEmpty()) {
+            validationError.set("");
             return;
         }
         var invalidField =
-                fields.get().stream().filter(f -> !f.problem().getValue().isEmpty()).findFirst();
-        problem.set(
+                fields.get().stream()
+                        .filter(field -> !field.validationError().getValue().isEmpty())
+                        .findFirst();
+        validationError.set(
                 invalidField
-                        .map(f -> f.name() + ": " + f.problem().getValue())
-                        .orElseGet(() -> constructorError(type.get())));
+                        .map(field -> field.name() + ": " + field.validationError().getValue())
+                        .orElseGet(() -> constructorError(boundsType.get())));
     }
 
     /// Tries to construct the model's bounds from the entered values. Returns the message of
     /// the exception that this throws, or an empty string if the values are accepted.
-    private String constructorError(BoundsType bounds) {
+    private String constructorError(BoundsType boundsType) {
         try {
-            bounds.read(settings.get());
+            boundsType.read(nonDefaultSettings.get());
             return "";
         } catch (RuntimeException e) {
             return e.getMessage() == null ? e.toString() : e.getMessage();

@@ -5,7 +5,7 @@ import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.invariants.options.Program;
+import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.invariants.options.SavedCheckArguments;
 import dev.ironwright.invariants.options.SearchOptions;
 
@@ -17,7 +17,7 @@ import java.util.List;
 /// Adds checkpointing to a search plan, resuming an existing checkpoint if its options match.
 final class CheckpointSettings {
 
-    private static final Duration INTERVAL = Duration.ofMinutes(5);
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
     /// The files of a checkpoint, other than its manifest.
     private static final List<String> CHECKPOINT_FILES =
@@ -30,12 +30,17 @@ final class CheckpointSettings {
     /// @param arguments the arguments of the equivalent `./ironwright check` command
     /// @throws IllegalArgumentException if the folder's checkpoint is unreadable or belongs to
     /// a different search
-    static Plan applyTo(Path folder, List<String> arguments, Plan plan) {
-        var checkpoints = new Checkpoints(folder, INTERVAL, origin(folder, arguments), arguments);
-        return SearchOptions.saved(plan, checkpoints);
+    static Plan withCheckpoints(Path folder, List<String> arguments, Plan plan) {
+        var checkpoints =
+                new Checkpoints(
+                        folder,
+                        CHECKPOINT_INTERVAL,
+                        checkpointOrigin(folder, arguments),
+                        arguments);
+        return SearchOptions.withCheckpoints(plan, checkpoints);
     }
 
-    private static Origin origin(Path folder, List<String> arguments) {
+    private static Origin checkpointOrigin(Path folder, List<String> arguments) {
         if (!Files.exists(folder.resolve("manifest"))) {
             var unrelatedFile =
                     CHECKPOINT_FILES.stream()
@@ -50,19 +55,23 @@ final class CheckpointSettings {
             }
             return Origin.ANEW;
         }
-        var request = savedArguments(folder);
-        if (!new SavedCheckArguments(request).matches(new SavedCheckArguments(arguments))) {
+        var savedArguments = savedArguments(folder);
+        if (!new SavedCheckArguments(savedArguments).matches(new SavedCheckArguments(arguments))) {
             throw new IllegalArgumentException(
                     ("The folder %s contains a checkpoint of a different search (%s)."
                                     + " Choose another folder, or run %s resume %s")
-                            .formatted(folder, String.join(" ", request), Program.COMMAND, folder));
+                            .formatted(
+                                    folder,
+                                    String.join(" ", savedArguments),
+                                    ProgramName.COMMAND,
+                                    folder));
         }
         return Origin.SAVED;
     }
 
     private static List<String> savedArguments(Path folder) {
         try {
-            return CheckpointFolder.read(folder).request();
+            return CheckpointFolder.readManifest(folder).commandArguments();
         } catch (CheckpointException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

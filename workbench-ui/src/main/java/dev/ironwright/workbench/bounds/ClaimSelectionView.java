@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.bounds;
 
-import dev.ironwright.workbench.bounds.ClaimSelectionViewModel.Choice;
+import dev.ironwright.workbench.bounds.ClaimSelectionViewModel.ClaimChoice;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
@@ -20,48 +20,61 @@ import java.util.List;
 final class ClaimSelectionView extends VBox {
 
     private final ClaimSelectionViewModel model;
-    private final VBox list = new VBox();
-    private final Label count = new Label();
+    private final VBox checkBoxList = new VBox();
+    private final Label selectionCountLabel = new Label();
 
     ClaimSelectionView(ClaimSelectionViewModel model) {
         this.model = model;
         getStyleClass().add("form-fields");
-        list.getStyleClass().add("claims");
-        count.getStyleClass().add("form-hint");
+        checkBoxList.getStyleClass().add("claims");
+        selectionCountLabel.getStyleClass().add("form-hint");
         var expandButton = new ToggleButton("", Icons.of(Feather.CHEVRON_DOWN));
         expandButton.getStyleClass().add("fold");
-        Buttons.setHelp(expandButton, "Select the claims to check");
+        Buttons.setHelpText(expandButton, "Select the claims to check");
         expandButton.setAccessibleText("Select the claims to check");
         expandButton.setId("fold-claims");
-        var header = new HBox(8, Panes.heading("Claims"), count, Panes.spacer(), expandButton);
+        var header =
+                new HBox(
+                        8,
+                        Panes.headingLabel("Claims"),
+                        selectionCountLabel,
+                        Panes.spacer(),
+                        expandButton);
         header.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(header, list);
-        expandButton.selectedProperty().subscribe(open -> Panes.show(list, open));
+        getChildren().addAll(header, checkBoxList);
+        expandButton
+                .selectedProperty()
+                .subscribe(isExpanded -> Panes.setShown(checkBoxList, isExpanded));
         model.choicesProperty().subscribe(this::showChoices);
-        model.selectedClaimsProperty().subscribe(_ -> updateCount());
+        model.selectedClaimsProperty().subscribe(_ -> updateCountLabel());
     }
 
-    private void showChoices(List<Choice> choices) {
-        list.getChildren().setAll(choices.stream().map(ClaimSelectionView::box).toList());
-        Panes.show(this, !choices.isEmpty());
-        updateCount();
+    private void showChoices(List<ClaimChoice> choices) {
+        checkBoxList
+                .getChildren()
+                .setAll(choices.stream().map(ClaimSelectionView::createCheckBox).toList());
+        Panes.setShown(this, !choices.isEmpty());
+        updateCountLabel();
     }
 
-    private void updateCount() {
-        int total = model.choicesProperty().get().size();
-        int selectedCount = total - model.deselected().size();
-        count.setText(selectedCount == total ? "all " + total : selectedCount + " of " + total);
+    private void updateCountLabel() {
+        int claimCount = model.choicesProperty().get().size();
+        int selectedCount = claimCount - model.deselectedNames().size();
+        selectionCountLabel.setText(
+                selectedCount == claimCount
+                        ? "all " + claimCount
+                        : selectedCount + " of " + claimCount);
     }
 
-    private static CheckBox box(Choice choice) {
-        var box = new CheckBox(choice.name());
-        box.selectedProperty().bindBidirectional(choice.chosen());
-        box.setId("claim-" + choice.name());
-        Buttons.setHelp(
-                box,
-                choice.doc().isEmpty()
-                        ? choice.kind()
-                        : choice.kind() + ": " + choice.doc().strip());
-        return box;
+    private static CheckBox createCheckBox(ClaimChoice choice) {
+        var checkBox = new CheckBox(choice.name());
+        checkBox.selectedProperty().bindBidirectional(choice.selected());
+        checkBox.setId("claim-" + choice.name());
+        Buttons.setHelpText(
+                checkBox,
+                choice.docComment().isEmpty()
+                        ? choice.kindLabel()
+                        : choice.kindLabel() + ": " + choice.docComment().strip());
+        return checkBox;
     }
 }

@@ -17,17 +17,18 @@ public final class ClaimSelectionViewModel {
 
     /// A claim that the user can deselect. Constraints and final-state predicates always apply.
     ///
-    /// @param doc the claim's doc comment, or empty
-    public record Choice(String name, String kind, String doc, BooleanProperty chosen) {}
+    /// @param docComment the claim's doc comment, or empty
+    public record ClaimChoice(
+            String name, String kindLabel, String docComment, BooleanProperty selected) {}
 
-    private final ReadOnlyObjectWrapper<List<Choice>> choices =
+    private final ReadOnlyObjectWrapper<List<ClaimChoice>> choices =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<String>> selectedClaims =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<String> problem = new ReadOnlyObjectWrapper<>("");
+    private final ReadOnlyObjectWrapper<String> validationError = new ReadOnlyObjectWrapper<>("");
 
     /// One for each claim; replaced when another model is shown.
-    public ReadOnlyObjectProperty<List<Choice>> choicesProperty() {
+    public ReadOnlyObjectProperty<List<ClaimChoice>> choicesProperty() {
         return choices.getReadOnlyProperty();
     }
 
@@ -37,26 +38,26 @@ public final class ClaimSelectionViewModel {
     }
 
     /// The validation error, or an empty string.
-    public ReadOnlyObjectProperty<String> problemProperty() {
-        return problem.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<String> validationErrorProperty() {
+        return validationError.getReadOnlyProperty();
     }
 
     /// Shows the claims of a model.
     ///
     /// @param deselectedNames the claims that the user deselected before the model was edited
-    public void show(Loaded loadedModel, Set<String> deselectedNames) {
+    public void showClaims(Loaded loadedModel, Set<String> deselectedNames) {
         choices.set(
                 loadedModel.model().claims().stream()
-                        .filter(claim -> kind(loadedModel, claim).mayBeLeftOut())
+                        .filter(claim -> claimKindOf(loadedModel, claim).canBeOmitted())
                         .map(claim ->
-                                new Choice(
+                                new ClaimChoice(
                                         claim.name(),
-                                        kind(loadedModel, claim).word(),
+                                        claimKindOf(loadedModel, claim).displayName(),
                                         loadedModel.sources().doc(claim.record()).orElse(""),
                                         new SimpleBooleanProperty(
                                                 !deselectedNames.contains(claim.name()))))
                         .toList());
-        choices.get().forEach(choice -> choice.chosen().subscribe(_ -> validate()));
+        choices.get().forEach(choice -> choice.selected().subscribe(_ -> validate()));
         validate();
     }
 
@@ -67,28 +68,31 @@ public final class ClaimSelectionViewModel {
 
     /// Chooses all claims.
     public void reset() {
-        choices.get().forEach(choice -> choice.chosen().set(true));
+        choices.get().forEach(choice -> choice.selected().set(true));
     }
 
-    public Set<String> deselected() {
-        return Set.copyOf(names(false));
+    public Set<String> deselectedNames() {
+        return Set.copyOf(namesWithSelection(false));
     }
 
-    private static ClaimKind kind(Loaded loadedModel, ClaimType claim) {
+    private static ClaimKind claimKindOf(Loaded loadedModel, ClaimType claim) {
         return ClaimKind.of(loadedModel.model(), claim.name());
     }
 
-    private List<String> names(boolean chosen) {
+    private List<String> namesWithSelection(boolean isSelected) {
         return choices.get().stream()
-                .filter(choice -> choice.chosen().get() == chosen)
-                .map(Choice::name)
+                .filter(choice -> choice.selected().get() == isSelected)
+                .map(ClaimChoice::name)
                 .toList();
     }
 
     private void validate() {
-        var chosen = names(true);
-        selectedClaims.set(chosen.size() == choices.get().size() ? List.of() : chosen);
-        problem.set(
-                chosen.isEmpty() && !choices.get().isEmpty() ? "Select at least one claim." : "");
+        var selectedNames = namesWithSelection(true);
+        selectedClaims.set(
+                selectedNames.size() == choices.get().size() ? List.of() : selectedNames);
+        validationError.set(
+                selectedNames.isEmpty() && !choices.get().isEmpty()
+                        ? "Select at least one claim."
+                        : "");
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.bounds;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.Program;
+import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
@@ -26,49 +26,49 @@ import java.util.function.Function;
 final class OptionsView extends VBox {
 
     private static final double INPUT_WIDTH = 132;
-    private static final double CHOICE_WIDTH = 172;
-    private static final String MODEL_DEFAULT = "model default";
+    private static final double COMBO_BOX_WIDTH = 172;
+    private static final String MODEL_DEFAULT_LABEL = "model default";
 
     OptionsView(OptionsViewModel model) {
         getStyleClass().add("form-fields");
-        var deadlock = new CheckBox("Report deadlocks");
-        Buttons.setHelp(
-                deadlock,
+        var deadlockCheckBox = new CheckBox("Report deadlocks");
+        Buttons.setHelpText(
+                deadlockCheckBox,
                 "Reports an error if no action is enabled in a state that is not"
                         + " declared final.");
-        deadlock.selectedProperty().bindBidirectional(model.deadlockProperty());
+        deadlockCheckBox.selectedProperty().bindBidirectional(model.deadlockProperty());
         getChildren()
                 .addAll(
-                        Panes.heading("Options"),
-                        row(
+                        Panes.headingLabel("Options"),
+                        labelledRow(
                                 "Network",
-                                networkChoice(model),
+                                networkComboBox(model),
                                 "Whether packets can be reordered, lost or duplicated."),
-                        deadlock,
-                        row(
+                        deadlockCheckBox,
+                        labelledRow(
                                 "Workers",
-                                text(model.workersProperty(), "", "workers"),
+                                createTextField(model.workersProperty(), "", "workers"),
                                 "Number of search threads."),
-                        row(
+                        labelledRow(
                                 "Max depth",
-                                text(model.maxDepthProperty(), "all", "max-depth"),
+                                createTextField(model.maxDepthProperty(), "all", "max-depth"),
                                 "Stops at this depth. Initial states have depth 1."),
-                        row(
+                        labelledRow(
                                 "Max states",
-                                text(model.maxStatesProperty(), "all", "max-states"),
+                                createTextField(model.maxStatesProperty(), "all", "max-states"),
                                 "Stops after this many distinct states."),
-                        row(
+                        labelledRow(
                                 "Max time",
-                                text(model.maxTimeProperty(), "none", "max-time"),
+                                createTextField(model.maxTimeProperty(), "none", "max-time"),
                                 "Time limit, such as 60s, 5m or 1h."));
         addSearchRows(model.strategy());
-        getChildren().add(FieldView.problemLabel(model.problem()));
+        getChildren().add(BoundFieldView.createErrorLabel(model.validationError()));
     }
 
     private void addSearchRows(SearchStrategyViewModel model) {
         getChildren()
                 .addAll(
-                        row(
+                        labelledRow(
                                 "Order",
                                 comboBox(
                                         "search-order",
@@ -77,7 +77,7 @@ final class OptionsView extends VBox {
                                         Order::label),
                                 "The search algorithm. Symbolic search stores sets of states as"
                                         + " decision diagrams."),
-                        row(
+                        labelledRow(
                                 "Symmetry",
                                 comboBox(
                                         "symmetry",
@@ -87,7 +87,7 @@ final class OptionsView extends VBox {
                                 "Symmetry reduction merges states that differ only by"
                                         + " a permutation of interchangeable hosts or values."
                                         + " Auto enables it for large searches."),
-                        row(
+                        labelledRow(
                                 "Partial order",
                                 comboBox(
                                         "por",
@@ -96,60 +96,64 @@ final class OptionsView extends VBox {
                                         SearchStrategyViewModel::label),
                                 "Partial-order reduction skips redundant"
                                         + " interleavings. Auto enables it for large searches."),
-                        row(
+                        labelledRow(
                                 "Memory",
-                                text(model.memoryProperty(), "auto", "memory"),
+                                createTextField(model.memoryLimitProperty(), "auto", "memory"),
                                 "Memory limit for the search, such as 512m or 4g."),
-                        row(
+                        labelledRow(
                                 "Checkpoint",
-                                text(model.checkpointFolderProperty(), "no folder", "checkpoint"),
+                                createTextField(
+                                        model.checkpointFolderProperty(),
+                                        "no folder",
+                                        "checkpoint"),
                                 "Saves the search to this folder every five minutes"
                                         + " and when it ends. To continue, run again with the"
                                         + " same folder and options, or use "
-                                        + Program.COMMAND
+                                        + ProgramName.COMMAND
                                         + " resume."),
-                        exactBox(model),
-                        noOptimizationsBox(model));
+                        exactCheckBox(model),
+                        noOptimizationsCheckBox(model));
     }
 
-    private static CheckBox noOptimizationsBox(SearchStrategyViewModel model) {
-        var box = new CheckBox("Disable optimizations");
-        box.setId("no-optimizations");
-        Buttons.setHelp(box, "Disables every cache, shortcut and reduction, to confirm a verdict.");
-        box.selectedProperty().bindBidirectional(model.unoptimizedProperty());
-        return box;
+    private static CheckBox noOptimizationsCheckBox(SearchStrategyViewModel model) {
+        var checkBox = new CheckBox("Disable optimizations");
+        checkBox.setId("no-optimizations");
+        Buttons.setHelpText(
+                checkBox, "Disables every cache, shortcut and reduction, to confirm a verdict.");
+        checkBox.selectedProperty().bindBidirectional(model.optimizationsDisabledProperty());
+        return checkBox;
     }
 
-    private static CheckBox exactBox(SearchStrategyViewModel model) {
+    private static CheckBox exactCheckBox(SearchStrategyViewModel model) {
         var exactCheckBox = new CheckBox("Compare states exactly");
         exactCheckBox.setId("exact");
-        Buttons.setHelp(
+        Buttons.setHelpText(
                 exactCheckBox,
                 "Compares whole states instead of 64-bit fingerprints: takes more time and"
                         + " memory.");
-        exactCheckBox.selectedProperty().bindBidirectional(model.exactProperty());
+        exactCheckBox.selectedProperty().bindBidirectional(model.exactComparisonProperty());
         return exactCheckBox;
     }
 
     private static <T> Node comboBox(
-            String id, ObjectProperty<T> value, T[] values, Function<T, String> label) {
-        var box = new ComboBox<String>();
-        Arrays.stream(values).map(label).forEach(box.getItems()::add);
-        box.setPrefWidth(CHOICE_WIDTH);
-        box.setId(id);
-        value.subscribe(selected -> box.setValue(label.apply(selected)));
-        box.valueProperty()
+            String id, ObjectProperty<T> boundProperty, T[] choices, Function<T, String> labelOf) {
+        var comboBox = new ComboBox<String>();
+        Arrays.stream(choices).map(labelOf).forEach(comboBox.getItems()::add);
+        comboBox.setPrefWidth(COMBO_BOX_WIDTH);
+        comboBox.setId(id);
+        boundProperty.subscribe(selectedValue -> comboBox.setValue(labelOf.apply(selectedValue)));
+        comboBox.valueProperty()
                 .subscribe(text ->
-                        Arrays.stream(values)
-                                .filter(each -> label.apply(each).equals(text))
+                        Arrays.stream(choices)
+                                .filter(choice -> labelOf.apply(choice).equals(text))
                                 .findFirst()
-                                .ifPresent(value::set));
-        return box;
+                                .ifPresent(boundProperty::set));
+        return comboBox;
     }
 
-    private static Node row(String name, Node input, String tip) {
-        var label = new Label(name);
-        Buttons.setHelp(label, tip);
+    private static Node labelledRow(String labelText, Node input, String helpText) {
+        var label = new Label(labelText);
+        Buttons.setHelpText(label, helpText);
         label.setMaxWidth(Double.MAX_VALUE);
         label.setLabelFor(input);
         HBox.setHgrow(label, Priority.ALWAYS);
@@ -158,31 +162,33 @@ final class OptionsView extends VBox {
         return row;
     }
 
-    private static TextField text(StringProperty value, String prompt, String id) {
+    private static TextField createTextField(
+            StringProperty boundProperty, String prompt, String id) {
         var field = new TextField();
         field.setId(id);
         field.setPromptText(prompt);
         field.setAlignment(Pos.CENTER_RIGHT);
         field.setPrefWidth(INPUT_WIDTH);
-        field.textProperty().bindBidirectional(value);
+        field.textProperty().bindBidirectional(boundProperty);
         return field;
     }
 
-    private static Node networkChoice(OptionsViewModel model) {
-        var box = new ComboBox<String>();
-        box.getItems().add(MODEL_DEFAULT);
-        Arrays.stream(Network.values()).map(Network::label).forEach(box.getItems()::add);
-        box.setPrefWidth(CHOICE_WIDTH);
-        box.setId("network");
+    private static Node networkComboBox(OptionsViewModel model) {
+        var comboBox = new ComboBox<String>();
+        comboBox.getItems().add(MODEL_DEFAULT_LABEL);
+        Arrays.stream(Network.values()).map(Network::label).forEach(comboBox.getItems()::add);
+        comboBox.setPrefWidth(COMBO_BOX_WIDTH);
+        comboBox.setId("network");
         model.networkProperty()
-                .subscribe(kind -> box.setValue(kind.map(Network::label).orElse(MODEL_DEFAULT)));
-        box.valueProperty()
+                .subscribe(network ->
+                        comboBox.setValue(network.map(Network::label).orElse(MODEL_DEFAULT_LABEL)));
+        comboBox.valueProperty()
                 .subscribe(label ->
                         model.networkProperty()
                                 .set(
                                         Arrays.stream(Network.values())
-                                                .filter(kind -> kind.label().equals(label))
+                                                .filter(network -> network.label().equals(label))
                                                 .findFirst()));
-        return box;
+        return comboBox;
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
 public final class OptionsViewModel {
 
     /// Maps command-line options to form labels.
-    private static final ImmutableMap<String, String> FIELDS =
+    private static final ImmutableMap<String, String> FIELD_LABELS_BY_OPTION =
             ImmutableMap.of(
                     "--workers",
                     "workers",
@@ -42,31 +42,33 @@ public final class OptionsViewModel {
                     "symmetry",
                     "--exact",
                     "exact",
-                    SearchOptions.NO_OPTIMIZATIONS,
+                    SearchOptions.NO_OPTIMIZATIONS_OPTION,
                     "disable optimizations",
-                    SearchOptions.CHECKPOINT,
+                    SearchOptions.CHECKPOINT_OPTION,
                     "checkpoint");
 
     private final SearchStrategyViewModel strategy = new SearchStrategyViewModel();
-    private final ObjectProperty<Optional<Network>> network =
+    private final ObjectProperty<Optional<Network>> networkOverride =
             new SimpleObjectProperty<>(Optional.empty());
-    private final BooleanProperty deadlock = new SimpleBooleanProperty(Plan.DEFAULT.deadlock());
-    private final StringProperty workers =
+    private final BooleanProperty detectsDeadlock =
+            new SimpleBooleanProperty(Plan.DEFAULT.deadlock());
+    private final StringProperty workerCountText =
             new SimpleStringProperty(String.valueOf(Plan.DEFAULT.workers()));
-    private final StringProperty maxDepth = new SimpleStringProperty("");
-    private final StringProperty maxStates = new SimpleStringProperty("");
-    private final StringProperty maxTime = new SimpleStringProperty("");
-    private final ObjectBinding<Map<String, String>> flags =
+    private final StringProperty maxDepthText = new SimpleStringProperty("");
+    private final StringProperty maxStatesText = new SimpleStringProperty("");
+    private final StringProperty maxTimeText = new SimpleStringProperty("");
+    private final ObjectBinding<Map<String, String>> commandLineFlags =
             Bindings.createObjectBinding(
-                    () -> searchOptions().flags(),
-                    network,
-                    deadlock,
-                    workers,
-                    maxDepth,
-                    maxStates,
-                    maxTime,
-                    strategy.flags());
-    private final StringBinding problem = Bindings.createStringBinding(this::validate, flags);
+                    () -> searchOptions().nonDefaultOptions(),
+                    networkOverride,
+                    detectsDeadlock,
+                    workerCountText,
+                    maxDepthText,
+                    maxStatesText,
+                    maxTimeText,
+                    strategy.commandLineFlags());
+    private final StringBinding validationError =
+            Bindings.createStringBinding(this::findValidationError, commandLineFlags);
 
     public SearchStrategyViewModel strategy() {
         return strategy;
@@ -74,91 +76,93 @@ public final class OptionsViewModel {
 
     /// The network that overrides the model's own, if any.
     public ObjectProperty<Optional<Network>> networkProperty() {
-        return network;
+        return networkOverride;
     }
 
     public BooleanProperty deadlockProperty() {
-        return deadlock;
+        return detectsDeadlock;
     }
 
     public StringProperty workersProperty() {
-        return workers;
+        return workerCountText;
     }
 
     /// Levels to explore; empty for all.
     public StringProperty maxDepthProperty() {
-        return maxDepth;
+        return maxDepthText;
     }
 
     /// Distinct states to stop after; empty for no limit.
     public StringProperty maxStatesProperty() {
-        return maxStates;
+        return maxStatesText;
     }
 
     /// Time to stop after, such as `60s`; empty for no limit.
     public StringProperty maxTimeProperty() {
-        return maxTime;
+        return maxTimeText;
     }
 
     /// The validation error, or an empty string.
-    public StringBinding problem() {
-        return problem;
+    public StringBinding validationError() {
+        return validationError;
     }
 
     /// The equivalent command-line options, omitting defaults.
-    public ObjectBinding<Map<String, String>> flags() {
-        return flags;
+    public ObjectBinding<Map<String, String>> commandLineFlags() {
+        return commandLineFlags;
     }
 
     public void reset() {
         strategy.reset();
-        network.set(Optional.empty());
-        deadlock.set(Plan.DEFAULT.deadlock());
-        workers.set(String.valueOf(Plan.DEFAULT.workers()));
-        maxDepth.set("");
-        maxStates.set("");
-        maxTime.set("");
+        networkOverride.set(Optional.empty());
+        detectsDeadlock.set(Plan.DEFAULT.deadlock());
+        workerCountText.set(String.valueOf(Plan.DEFAULT.workers()));
+        maxDepthText.set("");
+        maxStatesText.set("");
+        maxTimeText.set("");
     }
 
-    /// Returns the search plan that [#flags] specifies.
+    /// Returns the search plan that [#commandLineFlags] specifies.
     ///
-    /// @throws IllegalArgumentException if [#problem] is not empty
+    /// @throws IllegalArgumentException if [#validationError] is not empty
     public Plan plan() {
-        return searchOptions().plan();
+        return searchOptions().toPlan();
     }
 
-    private String validate() {
+    private String findValidationError() {
         try {
             // Read the binding: JavaFX invalidates it again only after it has been read.
-            SearchOptions.of(flags.get()).plan();
+            SearchOptions.of(commandLineFlags.get()).toPlan();
             return "";
         } catch (OptionException e) {
             // Only conflicts carry advice. Otherwise the reason describes the valid values.
-            var reason = e.advice().isPresent() ? e.reason() : "must be " + e.reason();
-            return FIELDS.getOrDefault(e.option(), e.option()) + ": " + reason;
+            var reason = e.remedy().isPresent() ? e.reason() : "must be " + e.reason();
+            return FIELD_LABELS_BY_OPTION.getOrDefault(e.optionName(), e.optionName())
+                    + ": "
+                    + reason;
         }
     }
 
     SearchOptions searchOptions() {
-        var options = new LinkedHashMap<>(strategy.flags().get());
-        network.get().ifPresent(kind -> options.put("--network", kind.label()));
-        options.put("--deadlock", deadlock.get() ? "on" : "off");
-        if (!workers.get().strip().equals(String.valueOf(Plan.DEFAULT.workers()))) {
-            options.put("--workers", withoutSeparators(workers));
+        var options = new LinkedHashMap<>(strategy.commandLineFlags().get());
+        networkOverride.get().ifPresent(network -> options.put("--network", network.label()));
+        options.put("--deadlock", detectsDeadlock.get() ? "on" : "off");
+        if (!workerCountText.get().strip().equals(String.valueOf(Plan.DEFAULT.workers()))) {
+            options.put("--workers", withoutSeparators(workerCountText));
         }
-        putUnlessBlank(options, "--max-depth", maxDepth);
-        putUnlessBlank(options, "--max-states", maxStates);
-        if (!maxTime.get().isBlank()) {
-            var time = withoutSeparators(maxTime);
-            options.put("--max-time", time.matches("\\d+") ? time + "s" : time);
+        putUnlessBlank(options, "--max-depth", maxDepthText);
+        putUnlessBlank(options, "--max-states", maxStatesText);
+        if (!maxTimeText.get().isBlank()) {
+            var timeText = withoutSeparators(maxTimeText);
+            options.put("--max-time", timeText.matches("\\d+") ? timeText + "s" : timeText);
         }
         return SearchOptions.of(options);
     }
 
     private static void putUnlessBlank(
-            Map<String, String> flags, String name, StringProperty value) {
+            Map<String, String> flags, String flagName, StringProperty value) {
         if (!value.get().isBlank()) {
-            flags.put(name, withoutSeparators(value));
+            flags.put(flagName, withoutSeparators(value));
         }
     }
 

@@ -7,18 +7,19 @@ import java.util.regex.Pattern;
 /// Extracts parameter descriptions from doc comments.
 public final class ParameterDocs {
 
-    private static final Pattern PARAMETER =
+    private static final Pattern PARAM_TAG_PATTERN =
             Pattern.compile("@param\\s+(\\w+)\\s+(.*?)(?=@\\w|\\z)", Pattern.DOTALL);
 
     private ParameterDocs() {}
 
     /// Returns the `@param` descriptions of a doc comment by name, each joined into one line.
-    public static Map<String, String> parameters(String doc) {
-        var parameters = new LinkedHashMap<String, String>();
-        var matcher = PARAMETER.matcher(doc);
+    public static Map<String, String> descriptionsByName(String docComment) {
+        var descriptionsByName = new LinkedHashMap<String, String>();
+        var matcher = PARAM_TAG_PATTERN.matcher(docComment);
         while (matcher.find()) {
-            parameters.put(matcher.group(1), matcher.group(2).strip().replaceAll("\\s+", " "));
+            descriptionsByName.put(
+                    matcher.group(1), matcher.group(2).strip().replaceAll("\\s+", " "));
         }
-        return parameters;
+        return descriptionsByName;
     }
 }

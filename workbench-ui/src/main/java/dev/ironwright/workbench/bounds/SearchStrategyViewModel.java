@@ -20,7 +20,8 @@ import java.util.Map;
 /// The options of the search: order, reductions, exactness, memory and checkpoints.
 public final class SearchStrategyViewModel {
 
-    private final ObjectProperty<Order> order = new SimpleObjectProperty<>(Plan.DEFAULT.order());
+    private final ObjectProperty<Order> searchOrder =
+            new SimpleObjectProperty<>(Plan.DEFAULT.order());
     private final ObjectProperty<Order> defaultOrder =
             new SimpleObjectProperty<>(Plan.DEFAULT.order());
     private final ObjectProperty<Plan.Symmetry> symmetry =
@@ -29,23 +30,23 @@ public final class SearchStrategyViewModel {
             new SimpleObjectProperty<>(Plan.DEFAULT.partialOrder());
     private final BooleanProperty exactComparison = new SimpleBooleanProperty();
     private final BooleanProperty optimizationsDisabled = new SimpleBooleanProperty();
-    private final StringProperty memory = new SimpleStringProperty("");
+    private final StringProperty memoryLimitText = new SimpleStringProperty("");
     private final StringProperty checkpointFolder = new SimpleStringProperty("");
-    private final ObjectBinding<Map<String, String>> flags =
+    private final ObjectBinding<Map<String, String>> commandLineFlags =
             Bindings.createObjectBinding(
                     this::nonDefaultFlags,
-                    order,
+                    searchOrder,
                     defaultOrder,
                     symmetry,
                     partialOrder,
                     exactComparison,
                     optimizationsDisabled,
-                    memory,
+                    memoryLimitText,
                     checkpointFolder);
 
     /// The search order, such as breadth-first or symbolic.
     public ObjectProperty<Order> orderProperty() {
-        return order;
+        return searchOrder;
     }
 
     /// Whether states that differ only by swapping interchangeable hosts or values count as one.
@@ -59,18 +60,18 @@ public final class SearchStrategyViewModel {
     }
 
     /// True if whole states are compared instead of fingerprints.
-    public BooleanProperty exactProperty() {
+    public BooleanProperty exactComparisonProperty() {
         return exactComparison;
     }
 
     /// True if every cache, shortcut and reduction is disabled.
-    public BooleanProperty unoptimizedProperty() {
+    public BooleanProperty optimizationsDisabledProperty() {
         return optimizationsDisabled;
     }
 
     /// The memory limit, such as `4g`, or empty for the default.
-    public StringProperty memoryProperty() {
-        return memory;
+    public StringProperty memoryLimitProperty() {
+        return memoryLimitText;
     }
 
     /// The folder for checkpoints, or empty to write none.
@@ -79,52 +80,55 @@ public final class SearchStrategyViewModel {
     }
 
     /// The equivalent command-line options. An option without a value maps to an empty string.
-    public ObjectBinding<Map<String, String>> flags() {
-        return flags;
+    public ObjectBinding<Map<String, String>> commandLineFlags() {
+        return commandLineFlags;
     }
 
     /// Sets the search order that the open model prefers, unless the user has chosen another.
     void setDefaultOrder(Order preferredOrder) {
-        if (order.get() == defaultOrder.get()) {
-            order.set(preferredOrder);
+        if (searchOrder.get() == defaultOrder.get()) {
+            searchOrder.set(preferredOrder);
         }
         defaultOrder.set(preferredOrder);
     }
 
     void reset() {
-        order.set(defaultOrder.get());
+        searchOrder.set(defaultOrder.get());
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
         exactComparison.set(false);
         optimizationsDisabled.set(false);
-        memory.set("");
+        memoryLimitText.set("");
         checkpointFolder.set("");
     }
 
     private Map<String, String> nonDefaultFlags() {
-        var result = new LinkedHashMap<String, String>();
+        var flags = new LinkedHashMap<String, String>();
         if (symmetry.get() != Plan.DEFAULT.symmetry()) {
-            result.put("--symmetry", label(symmetry.get()));
+            flags.put("--symmetry", label(symmetry.get()));
         }
-        if (defaultOrder.get() != Plan.DEFAULT.order() || order.get() != Plan.DEFAULT.order()) {
-            result.put("--search", order.get().label());
+        if (defaultOrder.get() != Plan.DEFAULT.order()
+                || searchOrder.get() != Plan.DEFAULT.order()) {
+            flags.put("--search", searchOrder.get().label());
         }
         if (partialOrder.get() != Plan.DEFAULT.partialOrder()) {
-            result.put("--por", label(partialOrder.get()));
+            flags.put("--por", label(partialOrder.get()));
         }
-        if (!memory.get().isBlank()) {
-            result.put("--memory", memory.get().replaceAll("\\s", "").toLowerCase(Locale.ROOT));
+        if (!memoryLimitText.get().isBlank()) {
+            flags.put(
+                    "--memory",
+                    memoryLimitText.get().replaceAll("\\s", "").toLowerCase(Locale.ROOT));
         }
         if (exactComparison.get()) {
-            result.put("--exact", "");
+            flags.put("--exact", "");
         }
         if (optimizationsDisabled.get()) {
-            result.put(SearchOptions.NO_OPTIMIZATIONS, "");
+            flags.put(SearchOptions.NO_OPTIMIZATIONS_OPTION, "");
         }
         if (!checkpointFolder.get().isBlank()) {
-            result.put(SearchOptions.CHECKPOINT, checkpointFolder.get().strip());
+            flags.put(SearchOptions.CHECKPOINT_OPTION, checkpointFolder.get().strip());
         }
-        return result;
+        return flags;
     }
 
     static String label(Enum<?> choice) {

@@ -4,13 +4,13 @@ import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.LivenessDetails;
-import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.invariants.report.SearchBounds;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +18,17 @@ import java.util.Optional;
 
 /// The result of checking one claim.
 ///
-/// @param detail a sentence that explains the outcome, or empty
+/// @param explanation a sentence that explains the outcome, or empty
 /// @param evaluationCount the number of times that the claim was evaluated
 /// @param evidence the search that produced the result, if any
 public record ClaimFinding(
-        ClaimVerdict outcome, String detail, long evaluationCount, Optional<Evidence> evidence) {
+        ClaimVerdict verdict,
+        String explanation,
+        long evaluationCount,
+        Optional<SearchEvidence> evidence) {
 
     /// The result for a claim that has not been checked.
-    public static final ClaimFinding NONE =
+    public static final ClaimFinding UNCHECKED =
             new ClaimFinding(
                     ClaimVerdict.NOT_CHECKED,
                     "This claim has not been checked yet.",
@@ -41,19 +44,19 @@ public record ClaimFinding(
                     Optional.empty());
 
     /// Returns the verdict that a search establishes for one claim.
-    public static ClaimFinding of(String claim, Evidence evidence) {
-        if (!evidence.includesClaim(claim)) {
+    public static ClaimFinding of(String claimName, SearchEvidence evidence) {
+        if (!evidence.includesClaim(claimName)) {
             return NOT_APPLICABLE;
         }
-        return evidence.livenessResult(claim)
+        return evidence.livenessResult(claimName)
                 .map(result -> ofLivenessClaim(result, evidence))
-                .orElseGet(() -> ofSafetyClaim(claim, evidence));
+                .orElseGet(() -> ofSafetyClaim(claimName, evidence));
     }
 
     /// Returns true if the claim is undecided for a reason other than a search limit, so that
     /// checking it alone may decide it.
-    boolean needsOwnSearch() {
-        return outcome == ClaimVerdict.UNKNOWN
+    boolean needsSeparateSearch() {
+        return verdict == ClaimVerdict.UNKNOWN
                 && evidence.filter(it -> !(it.verdict() instanceof Verdict.HoldsWithin))
                         .isPresent();
     }
@@ -62,9 +65,9 @@ public record ClaimFinding(
     /// bounds.
     ///
     /// @param subject the subject of the search that produced this result
-    ClaimFinding orEarlierResult(ClaimFinding earlierFinding, Subject subject) {
+    ClaimFinding orEarlierResult(ClaimFinding earlierFinding, ConfiguredModel subject) {
         boolean isUndecided =
-                outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_CHECKED;
+                verdict == ClaimVerdict.UNKNOWN || verdict == ClaimVerdict.NOT_CHECKED;
         return isUndecided
                         && earlierFinding
                                 .evidence
@@ -74,87 +77,96 @@ public record ClaimFinding(
                 : this;
     }
 
-    private static ClaimFinding ofLivenessClaim(ClaimResult result, Evidence evidence) {
-        var outcome =
-                switch (result.answer()) {
+    private static ClaimFinding ofLivenessClaim(
+            LivenessClaimResult result, SearchEvidence evidence) {
+        var verdict =
+                switch (result.verdict()) {
                     case LivenessVerdict.Holds _ ->
-                            result.notes().isEmpty() ? ClaimVerdict.HOLDS : ClaimVerdict.VACUOUS;
+                            result.warnings().isEmpty() ? ClaimVerdict.HOLDS : ClaimVerdict.VACUOUS;
                     case LivenessVerdict.Violated _ -> ClaimVerdict.VIOLATED;
-                    case LivenessVerdict.Broken _ -> ClaimVerdict.BROKEN_CHAIN;
+                    case LivenessVerdict.BrokenProofChain _ -> ClaimVerdict.BROKEN_CHAIN;
                     case LivenessVerdict.Undecided _ -> ClaimVerdict.UNKNOWN;
                 };
-        var text =
-                outcome == ClaimVerdict.VACUOUS
-                        ? result.claim() + " " + String.join("; ", result.notes())
-                        : LivenessDetails.outcome(result);
-        var assumptions = new ModelBounds(evidence.subject().instance()).assumptions();
-        return of(outcome, text + "." + assumptions, result, evidence);
+        var verdictText =
+                verdict == ClaimVerdict.VACUOUS
+                        ? result.claimName() + " " + String.join("; ", result.warnings())
+                        : LivenessDetails.describeOutcome(result);
+        var assumptionsText = new SearchBounds(evidence.subject().instance()).describeAssumptions();
+        return of(verdict, verdictText + "." + assumptionsText, result, evidence);
     }
 
     /// Returns the status followed by its evidence. Evaluates claims, so call it in the background.
-    List<ReportLine> explain(String claim) {
+    List<ReportLine> explanationLines(String claimName) {
         var style =
-                switch (outcome) {
+                switch (verdict) {
                     case HOLDS, REACHED -> ReportLine.Style.GOOD;
                     case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> ReportLine.Style.BAD;
                     case VACUOUS -> ReportLine.Style.CAUTION;
                     case UNKNOWN, NOT_CHECKED -> ReportLine.Style.TEXT;
                 };
-        var lines = new ArrayList<>(List.of(ReportLine.of(style, detail)));
+        var lines = new ArrayList<>(List.of(ReportLine.of(style, explanation)));
         evidence.ifPresent(it -> {
             var subject = it.subject();
             lines.addAll(
                     ReportLine.of(
                             subject,
-                            subject.document(it.result()).claim(claim),
-                            subject.command()));
+                            subject.toCheckDocument(it.livenessReport()).claimReport(claimName),
+                            subject.commandLine()));
             if (it.claimCount() > 1) {
                 lines.add(
                         ReportLine.of(
                                 ReportLine.Style.QUIET,
                                 "%d claims were checked together, in %s."
-                                        .formatted(it.claimCount(), Words.duration(it.time()))));
+                                        .formatted(
+                                                it.claimCount(),
+                                                TextFormat.formatDuration(it.searchDuration()))));
             }
         });
         return lines;
     }
 
     private static ClaimFinding of(
-            ClaimVerdict outcome, String detail, ClaimResult result, Evidence evidence) {
-        return new ClaimFinding(outcome, detail, result.tuples(), Optional.of(evidence));
+            ClaimVerdict verdict,
+            String explanation,
+            LivenessClaimResult result,
+            SearchEvidence evidence) {
+        return new ClaimFinding(verdict, explanation, result.bindingCount(), Optional.of(evidence));
     }
 
-    private static ClaimFinding ofSafetyClaim(String claim, Evidence evidence) {
-        var report = evidence.result().report();
-        var kind = ClaimKind.of(evidence.subject().instance().model(), claim);
+    private static ClaimFinding ofSafetyClaim(String claimName, SearchEvidence evidence) {
+        var report = evidence.livenessReport().report();
+        var claimKind = ClaimKind.of(evidence.subject().instance().model(), claimName);
         var coverage =
                 report.coverage().claims().stream()
-                        .filter(it -> it.claim().equals(claim))
+                        .filter(it -> it.claim().equals(claimName))
                         .findFirst()
-                        .orElse(new ClaimCoverage(claim, 0));
-        if (report.goals().containsKey(claim)) {
+                        .orElse(new ClaimCoverage(claimName, 0));
+        if (report.goals().containsKey(claimName)) {
             return of(ClaimVerdict.REACHED, "This goal is reachable.", coverage, evidence);
         }
         return switch (report.verdict()) {
-            case Verdict.Violated(var name, var _, var _, var _)
-                    when name.equals(claim) || evidence.result().broken().contains(claim) ->
+            case Verdict.Violated(var violatedClaimName, var _, var _, var _)
+                    when violatedClaimName.equals(claimName)
+                            || evidence.livenessReport().violatedClaimNames().contains(claimName) ->
                     of(
                             ClaimVerdict.VIOLATED,
                             "The search found a counterexample.",
                             coverage,
                             evidence);
-            case Verdict.Unreached(var goals) when goals.contains(claim) ->
+            case Verdict.Unreached(var unreachedGoals) when unreachedGoals.contains(claimName) ->
                     of(
                             ClaimVerdict.NOT_REACHED,
                             "No reachable state satisfies this goal.",
                             coverage,
                             evidence);
-            case Verdict.HoldsWithin(var limit, var _, var _) ->
-                    evidence.exploredAll() && kind.mustBeAsked()
+            case Verdict.HoldsWithin(var reachedLimit, var _, var _) ->
+                    evidence.exploredAllStates() && claimKind.isVacuousIfUnevaluated()
                             ? ofCompleteSearch(coverage, evidence)
                             : of(
                                     ClaimVerdict.UNKNOWN,
-                                    "Undecided: " + VerdictSentence.cause(limit) + ".",
+                                    "Undecided: "
+                                            + VerdictSentence.describeLimitCause(reachedLimit)
+                                            + ".",
                                     coverage,
                                     evidence);
             case Verdict.Failed(var error, var _) ->
@@ -166,7 +178,7 @@ public record ClaimFinding(
                             coverage,
                             evidence);
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
-                    kind.mustBeAsked()
+                    claimKind.isVacuousIfUnevaluated()
                             ? ofCompleteSearch(coverage, evidence)
                             : of(
                                     ClaimVerdict.UNKNOWN,
@@ -179,13 +191,13 @@ public record ClaimFinding(
     /// Returns the result for a claim after a complete search found no violation. The result
     /// is "vacuous" if the claim was never evaluated, or has premises that were all always
     /// false. Otherwise it is "holds".
-    private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, Evidence evidence) {
+    private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, SearchEvidence evidence) {
         var vacuousPremises = vacuousPremises(coverage);
         if (coverage.tuples() == 0) {
-            var detail =
+            var explanation =
                     "The claim was never evaluated: no explored state has values for its"
                             + " parameters.";
-            return of(ClaimVerdict.VACUOUS, detail, coverage, evidence);
+            return of(ClaimVerdict.VACUOUS, explanation, coverage, evidence);
         }
         if (!vacuousPremises.isEmpty() && vacuousPremises.size() == coverage.premises().size()) {
             return of(
@@ -194,14 +206,14 @@ public record ClaimFinding(
                     coverage,
                     evidence);
         }
-        var constraints =
-                evidence.result().report().remarks().edge().leftOut().stream()
+        var pruningConstraints =
+                evidence.livenessReport().report().remarks().edge().leftOut().stream()
                         .map(Edge.LeftOut::constraint)
                         .toList();
         var constraintText =
-                constraints.isEmpty()
+                pruningConstraints.isEmpty()
                         ? ""
-                        : " and constraints (" + String.join(", ", constraints) + ")";
+                        : " and constraints (" + String.join(", ", pruningConstraints) + ")";
         return of(
                 ClaimVerdict.HOLDS,
                 "No state within the bounds" + constraintText + " violates this claim.",
@@ -218,7 +230,10 @@ public record ClaimFinding(
     }
 
     private static ClaimFinding of(
-            ClaimVerdict outcome, String detail, ClaimCoverage coverage, Evidence evidence) {
-        return new ClaimFinding(outcome, detail, coverage.tuples(), Optional.of(evidence));
+            ClaimVerdict verdict,
+            String explanation,
+            ClaimCoverage coverage,
+            SearchEvidence evidence) {
+        return new ClaimFinding(verdict, explanation, coverage.tuples(), Optional.of(evidence));
     }
 }

@@ -1,28 +1,36 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 
 /// A row of the claims table: a claim and its latest result.
 ///
-/// @param doc the claim's doc comment, or empty
-/// @param beingChecked whether the claim is being checked
+/// @param docComment the claim's doc comment, or empty
+/// @param isBeingChecked whether the claim is being checked
 public record ClaimRow(
-        String name, ClaimKind kind, String doc, ClaimFinding finding, boolean beingChecked) {
+        String name,
+        ClaimKind kind,
+        String docComment,
+        ClaimFinding finding,
+        boolean isBeingChecked) {
 
     String evaluationCountText() {
-        return finding.evidence().isEmpty() ? "" : Words.count(finding.evaluationCount());
+        return finding.evidence().isEmpty()
+                ? ""
+                : TextFormat.formatCount(finding.evaluationCount());
     }
 
-    String time() {
-        return finding.evidence().map(it -> Words.duration(it.time())).orElse("");
+    String searchTimeText() {
+        return finding.evidence()
+                .map(it -> TextFormat.formatDuration(it.searchDuration()))
+                .orElse("");
     }
 
     ClaimRow withFinding(ClaimFinding newFinding) {
-        return new ClaimRow(name, kind, doc, newFinding, false);
+        return new ClaimRow(name, kind, docComment, newFinding, false);
     }
 
-    ClaimRow withWorking(boolean isWorking) {
-        return new ClaimRow(name, kind, doc, finding, isWorking);
+    ClaimRow withBeingChecked(boolean checkInProgress) {
+        return new ClaimRow(name, kind, docComment, finding, checkInProgress);
     }
 }

@@ -2,10 +2,10 @@ package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -17,25 +17,28 @@ import java.util.function.Consumer;
 /// Runs the Claims page's searches in the background, one at a time.
 final class ClaimSearch {
 
-    private final Services.Check check;
+    private final BackendServices.CheckService checkService;
     private final BackgroundJob<Progress.Snapshot> job;
-    private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper progressText = new ReadOnlyStringWrapper("");
 
-    ClaimSearch(Services.Check check, Threads threads) {
-        this.check = check;
+    ClaimSearch(BackendServices.CheckService checkService, Threads threads) {
+        this.checkService = checkService;
         job = new BackgroundJob<>(threads);
     }
 
     /// The search's progress, such as `12,345 states`; empty until the first report.
     ReadOnlyStringProperty progressProperty() {
-        return progress.getReadOnlyProperty();
+        return progressText.getReadOnlyProperty();
     }
 
     /// Starts a search. The previous one must have ended.
-    void start(Subject subject, Consumer<Evidence> onDone, Consumer<Throwable> onFailure) {
-        progress.set("");
+    void start(
+            ConfiguredModel subject,
+            Consumer<SearchEvidence> onDone,
+            Consumer<Throwable> onFailure) {
+        progressText.set("");
         job.start(
-                (control, progress) -> runSearch(subject, control, progress),
+                (control, progressSink) -> runSearch(subject, control, progressSink),
                 this::showProgress,
                 onDone,
                 onFailure);
@@ -43,17 +46,22 @@ final class ClaimSearch {
 
     /// Asks the search to stop. It still delivers its partial result.
     void cancel() {
-        job.control().stop();
+        job.stopControl().stop();
     }
 
-    private Evidence runSearch(
-            Subject subject, Control control, Consumer<Progress.Snapshot> progress) {
-        long start = System.nanoTime();
-        var result = check.check(subject.request(), control, BackgroundJob.snapshots(progress));
-        return new Evidence(subject, result, Duration.ofNanos(System.nanoTime() - start));
+    private SearchEvidence runSearch(
+            ConfiguredModel subject, Control control, Consumer<Progress.Snapshot> progressSink) {
+        long startNanos = System.nanoTime();
+        var livenessReport =
+                checkService.check(
+                        subject.checkRequest(),
+                        control,
+                        BackgroundJob.snapshotListener(progressSink));
+        return new SearchEvidence(
+                subject, livenessReport, Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
     private void showProgress(Progress.Snapshot snapshot) {
-        progress.set(Words.count(snapshot.census().distinct()) + " states");
+        progressText.set(TextFormat.formatCount(snapshot.census().distinct()) + " states");
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.geometry.Pos;
@@ -29,42 +29,43 @@ public final class ClaimsPage extends StackPane {
     private final ClaimsTable table;
 
     /// @param openTrace shows a trace
-    /// @param induction the content of the second tab
-    /// @param lemmas the content of the third tab
+    /// @param inductionTabContent the content of the second tab
+    /// @param lemmasTabContent the content of the third tab
     /// @param buttons the buttons above the table
     public ClaimsPage(
             ClaimsPageViewModel model,
             Consumer<DisplayedTrace> openTrace,
-            Node induction,
-            Node lemmas,
+            Node inductionTabContent,
+            Node lemmasTabContent,
             Button... buttons) {
         this.model = model;
         table = new ClaimsTable(model);
         getStyleClass().add("claims-page");
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.CHECK_SQUARE,
                         "No claims to check",
                         "Open a model to list its invariants, refinements, goals and"
                                 + " liveness properties.");
-        var tablePane = new VBox(header(buttons), progressBar(), warningLabel(), table);
+        var tablePane =
+                new VBox(createHeader(buttons), createProgressRow(), createWarningLabel(), table);
         VBox.setVgrow(table, Priority.ALWAYS);
         tablePane.setMinWidth(420);
         var tabs =
                 new TabPane(
                         new Tab("Why", new ExplanationView(model, openTrace)),
-                        new Tab("Induction", induction),
-                        new Tab("Lemmas", lemmas));
+                        new Tab("Induction", inductionTabContent),
+                        new Tab("Lemmas", lemmasTabContent));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "claim-tabs");
         tabs.setMinWidth(320);
-        var split = new SplitPane(tablePane, tabs);
-        Panes.setInitialDividers(split, 0.52);
-        getChildren().addAll(split, placeholder);
+        var splitPane = new SplitPane(tablePane, tabs);
+        Panes.setInitialDividers(splitPane, 0.52);
+        getChildren().addAll(splitPane, placeholder);
         model.rowsProperty()
                 .subscribe(rows -> {
-                    Panes.show(placeholder, rows.isEmpty());
-                    Panes.show(split, !rows.isEmpty());
+                    Panes.setShown(placeholder, rows.isEmpty());
+                    Panes.setShown(splitPane, !rows.isEmpty());
                 });
     }
 
@@ -73,37 +74,37 @@ public final class ClaimsPage extends StackPane {
         table.requestFocus();
     }
 
-    private static HBox header(Button... buttons) {
-        var header = new HBox(Panes.heading("Claims"), Panes.spacer());
+    private static HBox createHeader(Button... buttons) {
+        var header = new HBox(Panes.headingLabel("Claims"), Panes.spacer());
         header.getChildren().addAll(buttons);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         return header;
     }
 
-    private HBox progressBar() {
+    private HBox createProgressRow() {
         var spinner = new ProgressIndicator();
         spinner.setMaxSize(16, 16);
         var progressLabel = new Label();
-        progressLabel.textProperty().bind(model.status());
+        progressLabel.textProperty().bind(model.statusText());
         progressLabel.setId("claims-progress");
-        var cancel = Buttons.link("Cancel", model::cancel);
-        cancel.setId("cancel-claims");
-        var line = new HBox(8, spinner, progressLabel, Panes.spacer(), cancel);
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().add("claims-progress");
-        model.status().subscribe(text -> Panes.show(line, !text.isEmpty()));
-        return line;
+        var cancelButton = Buttons.linkButton("Cancel", model::cancel);
+        cancelButton.setId("cancel-claims");
+        var progressRow = new HBox(8, spinner, progressLabel, Panes.spacer(), cancelButton);
+        progressRow.setAlignment(Pos.CENTER_LEFT);
+        progressRow.getStyleClass().add("claims-progress");
+        model.statusText().subscribe(text -> Panes.setShown(progressRow, !text.isEmpty()));
+        return progressRow;
     }
 
-    private Label warningLabel() {
+    private Label createWarningLabel() {
         var warningLabel = new Label();
         warningLabel.setWrapText(true);
         warningLabel.setMinHeight(USE_PREF_SIZE);
         warningLabel.setMaxWidth(Double.MAX_VALUE);
         warningLabel.getStyleClass().add("claims-remark");
         warningLabel.textProperty().bind(model.warningProperty());
-        model.warningProperty().subscribe(text -> Panes.show(warningLabel, !text.isEmpty()));
+        model.warningProperty().subscribe(text -> Panes.setShown(warningLabel, !text.isEmpty()));
         return warningLabel;
     }
 }

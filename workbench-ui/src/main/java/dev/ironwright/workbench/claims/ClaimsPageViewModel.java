@@ -4,9 +4,9 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.Bindings;
@@ -32,45 +32,49 @@ import java.util.function.UnaryOperator;
 public final class ClaimsPageViewModel {
 
     private final Threads threads;
-    private final ClaimSearch search;
+    private final ClaimSearch claimSearch;
     private final InductionViewModel induction;
     private final InferenceViewModel inference;
     private final ReadOnlyObjectWrapper<List<ClaimRow>> rows =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ObjectProperty<Optional<String>> selected =
+    private final ObjectProperty<Optional<String>> selectedClaimName =
             new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<ReportLine>> explanation =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<Task>> task =
+    private final ReadOnlyObjectWrapper<Optional<CheckTask>> runningTask =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyStringWrapper warning = new ReadOnlyStringWrapper("");
-    private final StringBinding status;
-    private final BooleanBinding busy =
-            Bindings.createBooleanBinding(() -> task.get().isPresent(), task);
-    private final Queue<Task> pendingTasks = new ArrayDeque<>();
+    private final ReadOnlyStringWrapper outdatedWarning = new ReadOnlyStringWrapper("");
+    private final StringBinding statusText;
+    private final BooleanBinding isBusy =
+            Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
+    private final Queue<CheckTask> pendingTasks = new ArrayDeque<>();
     private Optional<Loaded> currentModel = Optional.empty();
-    private final BackgroundJob<Void> job;
+    private final BackgroundJob<Void> explanationJob;
 
     /// A set of claims to check in one search.
-    public record Task(List<String> claims, Subject subject) {
+    public record CheckTask(List<String> claimNames, ConfiguredModel subject) {
 
-        public Task {
-            claims = List.copyOf(claims);
+        public CheckTask {
+            claimNames = List.copyOf(claimNames);
         }
 
         private String label() {
-            return claims.size() == 1 ? claims.getFirst() : claims.size() + " claims together";
+            return claimNames.size() == 1
+                    ? claimNames.getFirst()
+                    : claimNames.size() + " claims together";
         }
     }
 
-    public ClaimsPageViewModel(Services services, Threads threads) {
+    public ClaimsPageViewModel(BackendServices services, Threads threads) {
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
-        search = new ClaimSearch(services.check(), threads);
+        explanationJob = new BackgroundJob<>(threads);
+        claimSearch = new ClaimSearch(services.modelChecker(), threads);
         induction = new InductionViewModel(threads);
         inference = new InferenceViewModel(threads);
-        status = Bindings.createStringBinding(this::statusText, task, search.progressProperty());
-        selected.subscribe(_ -> updateExplanation());
+        statusText =
+                Bindings.createStringBinding(
+                        this::computeStatusText, runningTask, claimSearch.progressProperty());
+        selectedClaimName.subscribe(_ -> updateExplanation());
     }
 
     /// One row for each checkable claim, sorted by kind.
@@ -79,8 +83,8 @@ public final class ClaimsPageViewModel {
     }
 
     /// The name of the selected claim.
-    public ObjectProperty<Optional<String>> selectedProperty() {
-        return selected;
+    public ObjectProperty<Optional<String>> selectedClaimProperty() {
+        return selectedClaimName;
     }
 
     /// The explanation of the selected claim's verdict.
@@ -89,18 +93,18 @@ public final class ClaimsPageViewModel {
     }
 
     /// The running check and its progress, or an empty string.
-    public StringBinding status() {
-        return status;
+    public StringBinding statusText() {
+        return statusText;
     }
 
     /// A warning that the results are outdated, or an empty string.
     public ReadOnlyStringProperty warningProperty() {
-        return warning.getReadOnlyProperty();
+        return outdatedWarning.getReadOnlyProperty();
     }
 
     /// True while claims are checked.
     public BooleanBinding isBusy() {
-        return busy;
+        return isBusy;
     }
 
     public InductionViewModel induction() {
@@ -112,30 +116,30 @@ public final class ClaimsPageViewModel {
     }
 
     private static boolean hasFailed(ClaimRow row) {
-        return row.finding().outcome().isFailure();
+        return row.finding().verdict().isFailure();
     }
 
     public Optional<ClaimRow> selectedRow() {
-        return selected.get().flatMap(this::row);
+        return selectedClaimName.get().flatMap(this::findRow);
     }
 
     /// Lists the claims of a model, discarding the results of any other model or version.
-    public void show(Loaded model) {
+    public void showClaims(Loaded model) {
         if (currentModel.filter(model::equals).isPresent()) {
             return;
         }
         cancel();
         currentModel = Optional.of(model);
-        warning.set("");
+        outdatedWarning.set("");
         rows.set(
                 model.model().claims().stream()
                         .map(claim -> uncheckedRow(model, claim))
-                        .filter(row -> row.kind().mayBeLeftOut())
+                        .filter(row -> row.kind().canBeOmitted())
                         .sorted(Comparator.comparing(ClaimRow::kind))
                         .toList());
-        selected.set(rows.get().stream().findFirst().map(ClaimRow::name));
-        induction.show(model);
-        inference.show(model);
+        selectedClaimName.set(rows.get().stream().findFirst().map(ClaimRow::name));
+        induction.showInvariants(model);
+        inference.showInvariants(model);
         updateExplanation();
     }
 
@@ -144,7 +148,7 @@ public final class ClaimsPageViewModel {
                 claim.name(),
                 ClaimKind.of(model.model(), claim.name()),
                 model.sources().doc(claim.record()).orElse("").strip(),
-                ClaimFinding.NONE,
+                ClaimFinding.UNCHECKED,
                 false);
     }
 
@@ -154,22 +158,22 @@ public final class ClaimsPageViewModel {
         rows.set(List.of());
         induction.clear();
         inference.clear();
-        selected.set(Optional.empty());
-        warning.set("");
+        selectedClaimName.set(Optional.empty());
+        outdatedWarning.set("");
     }
 
     /// Warns that the source, bounds or options have changed since the claims were checked.
     public void markOutdated() {
         if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
-            warning.set("These results predate your last changes. Check the claims again.");
+            outdatedWarning.set("These results predate your last changes. Check the claims again.");
         }
     }
 
     /// Updates all claims from a completed search.
-    public void applyResult(Subject subject, LivenessReport result) {
-        if (currentModel.filter(subject.model()::equals).isPresent()) {
-            warning.set("");
-            var evidence = new Evidence(subject, result, result.report().census().elapsed());
+    public void applyResult(ConfiguredModel subject, LivenessReport result) {
+        if (currentModel.filter(subject.loadedModel()::equals).isPresent()) {
+            outdatedWarning.set("");
+            var evidence = new SearchEvidence(subject, result, result.report().census().elapsed());
             updateRows(row ->
                     row.withFinding(
                             ClaimFinding.of(row.name(), evidence)
@@ -178,7 +182,7 @@ public final class ClaimsPageViewModel {
                 rows.get().stream()
                         .filter(ClaimsPageViewModel::hasFailed)
                         .findFirst()
-                        .ifPresent(row -> selected.set(Optional.of(row.name())));
+                        .ifPresent(row -> selectedClaimName.set(Optional.of(row.name())));
             }
             updateExplanation();
         }
@@ -188,9 +192,9 @@ public final class ClaimsPageViewModel {
     /// left undecided by a limit are not retried, because the same limit would apply.
     ///
     /// @param individualTasks one search for each claim
-    public void check(Task combinedTask, List<Task> individualTasks) {
-        if (!busy.get()) {
-            warning.set("");
+    public void checkClaims(CheckTask combinedTask, List<CheckTask> individualTasks) {
+        if (!isBusy.get()) {
+            outdatedWarning.set("");
             pendingTasks.clear();
             pendingTasks.add(combinedTask);
             pendingTasks.addAll(individualTasks);
@@ -201,72 +205,79 @@ public final class ClaimsPageViewModel {
     /// Stops checking. Undecided claims remain undecided.
     public void cancel() {
         pendingTasks.clear();
-        search.cancel();
+        claimSearch.cancel();
     }
 
-    private String statusText() {
-        return task.get()
-                .map(running -> (running.label() + "  " + search.progressProperty().get()).strip())
+    private String computeStatusText() {
+        return runningTask
+                .get()
+                .map(activeTask ->
+                        (activeTask.label() + "  " + claimSearch.progressProperty().get()).strip())
                 .orElse("");
     }
 
     private void startNextTask() {
-        task.set(Optional.ofNullable(pendingTasks.poll()));
-        var claims = task.get().map(Task::claims).orElse(List.of());
-        updateRows(row -> row.withWorking(claims.contains(row.name())));
-        task.get()
-                .ifPresent(running ->
-                        search.start(
-                                running.subject(),
-                                evidence -> onTaskDone(running, evidence),
-                                thrown -> onTaskFailed(running, thrown)));
+        runningTask.set(Optional.ofNullable(pendingTasks.poll()));
+        var claimNames = runningTask.get().map(CheckTask::claimNames).orElse(List.of());
+        updateRows(row -> row.withBeingChecked(claimNames.contains(row.name())));
+        runningTask
+                .get()
+                .ifPresent(activeTask ->
+                        claimSearch.start(
+                                activeTask.subject(),
+                                evidence -> onTaskDone(activeTask, evidence),
+                                throwable -> onTaskFailed(activeTask, throwable)));
     }
 
-    private void onTaskDone(Task finishedTask, Evidence evidence) {
-        if (currentModel.filter(finishedTask.subject().model()::equals).isPresent()) {
-            storeFindings(finishedTask, claim -> ClaimFinding.of(claim, evidence));
+    private void onTaskDone(CheckTask finishedTask, SearchEvidence evidence) {
+        if (currentModel.filter(finishedTask.subject().loadedModel()::equals).isPresent()) {
+            storeFindings(finishedTask, claimName -> ClaimFinding.of(claimName, evidence));
         }
-        pendingTasks.removeIf(queued -> queued.claims().stream().noneMatch(this::needsOwnSearch));
+        pendingTasks.removeIf(queuedTask ->
+                queuedTask.claimNames().stream().noneMatch(this::needsSeparateSearch));
         startNextTask();
     }
 
-    private boolean needsOwnSearch(String claim) {
-        return row(claim).filter(row -> row.finding().needsOwnSearch()).isPresent();
+    private boolean needsSeparateSearch(String claimName) {
+        return findRow(claimName).filter(row -> row.finding().needsSeparateSearch()).isPresent();
     }
 
-    private void onTaskFailed(Task finishedTask, Throwable thrown) {
+    private void onTaskFailed(CheckTask finishedTask, Throwable throwable) {
         var detail = "An internal error ended the check. See the notice above for details.";
         storeFindings(
                 finishedTask,
                 _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
         pendingTasks.clear();
-        threads.failed().accept(thrown);
+        threads.failureHandler().accept(throwable);
         startNextTask();
     }
 
-    private void storeFindings(Task finishedTask, Function<String, ClaimFinding> finding) {
+    private void storeFindings(
+            CheckTask finishedTask, Function<String, ClaimFinding> findingForClaim) {
         updateRows(row ->
-                finishedTask.claims().contains(row.name())
-                        ? row.withFinding(finding.apply(row.name()))
+                finishedTask.claimNames().contains(row.name())
+                        ? row.withFinding(findingForClaim.apply(row.name()))
                         : row);
-        if (selected.get().filter(finishedTask.claims()::contains).isPresent()) {
+        if (selectedClaimName.get().filter(finishedTask.claimNames()::contains).isPresent()) {
             updateExplanation();
         }
     }
 
-    private void updateRows(UnaryOperator<ClaimRow> change) {
-        rows.set(rows.get().stream().map(change).toList());
+    private void updateRows(UnaryOperator<ClaimRow> rowUpdate) {
+        rows.set(rows.get().stream().map(rowUpdate).toList());
     }
 
-    private Optional<ClaimRow> row(String claim) {
-        return rows.get().stream().filter(row -> row.name().equals(claim)).findFirst();
+    private Optional<ClaimRow> findRow(String claimName) {
+        return rows.get().stream().filter(row -> row.name().equals(claimName)).findFirst();
     }
 
     private void updateExplanation() {
         explanation.set(List.of());
-        job.discard();
+        explanationJob.discardRun();
         selectedRow()
                 .ifPresent(row ->
-                        job.start(() -> row.finding().explain(row.name()), explanation::set));
+                        explanationJob.start(
+                                () -> row.finding().explanationLines(row.name()),
+                                explanation::set));
     }
 }

@@ -23,41 +23,45 @@ import java.util.function.Function;
 /// A table of the model's claims and their verdicts.
 final class ClaimsTable extends TableView<ClaimRow> {
 
-    private boolean updatingSelection;
+    private boolean isUpdatingSelection;
 
     ClaimsTable(ClaimsPageViewModel model) {
         getStyleClass().addAll(Styles.DENSE, "claims-table");
         setAccessibleText("Claims");
         setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        var verdict = column("Verdict", 116, 150, row -> row.finding().outcome().label());
-        verdict.setCellFactory(_ -> new VerdictCell());
+        var verdictColumn =
+                createColumn("Verdict", 116, 150, row -> row.finding().verdict().label());
+        verdictColumn.setCellFactory(_ -> new VerdictCell());
         getColumns()
                 .setAll(
                         List.of(
-                                column("Claim", 150, 4000, ClaimRow::name),
-                                column("Kind", 112, 130, row -> row.kind().word()),
-                                verdict,
+                                createColumn("Claim", 150, 4000, ClaimRow::name),
+                                createColumn("Kind", 112, 130, row -> row.kind().displayName()),
+                                verdictColumn,
                                 numberColumn(
                                         "Tuples",
                                         "Number of argument tuples for which the claim"
                                                 + " was evaluated",
                                         ClaimRow::evaluationCountText),
-                                numberColumn("Time", "Duration of the search", ClaimRow::time)));
+                                numberColumn(
+                                        "Time",
+                                        "Duration of the search",
+                                        ClaimRow::searchTimeText)));
         model.rowsProperty().subscribe(rows -> showRows(rows, model));
-        model.selectedProperty().subscribe(this::selectRow);
+        model.selectedClaimProperty().subscribe(this::selectRow);
         getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(row -> {
-                    if (!updatingSelection) {
+                    if (!isUpdatingSelection) {
                         Optional.ofNullable(row)
-                                .ifPresent(
-                                        it -> model.selectedProperty().set(Optional.of(it.name())));
+                                .ifPresent(it ->
+                                        model.selectedClaimProperty().set(Optional.of(it.name())));
                     }
                 });
     }
 
     private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
-        updatingSelection = true;
+        isUpdatingSelection = true;
         if (rows.size() == getItems().size()) {
             // Update in place, to keep the selection and scroll position.
             for (int i = 0; i < rows.size(); i++) {
@@ -68,55 +72,55 @@ final class ClaimsTable extends TableView<ClaimRow> {
         } else {
             getItems().setAll(rows);
         }
-        updatingSelection = false;
-        selectRow(model.selectedProperty().get());
+        isUpdatingSelection = false;
+        selectRow(model.selectedClaimProperty().get());
     }
 
-    private void selectRow(Optional<String> name) {
+    private void selectRow(Optional<String> claimName) {
         for (int i = 0; i < getItems().size(); i++) {
-            if (name.filter(getItems().get(i).name()::equals).isPresent()) {
+            if (claimName.filter(getItems().get(i).name()::equals).isPresent()) {
                 getSelectionModel().select(i);
             }
         }
     }
 
-    private static TableColumn<ClaimRow, ClaimRow> column(
-            String title, double minWidth, double maxWidth, Function<ClaimRow, String> text) {
+    private static TableColumn<ClaimRow, ClaimRow> createColumn(
+            String title, double minWidth, double maxWidth, Function<ClaimRow, String> cellText) {
         var column = new TableColumn<ClaimRow, ClaimRow>(title);
         column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
         column.setMinWidth(minWidth);
         column.setMaxWidth(maxWidth);
         column.setSortable(false);
         column.setReorderable(false);
-        column.setCellFactory(_ -> new Cell(text, Pos.CENTER_LEFT));
+        column.setCellFactory(_ -> new TextCell(cellText, Pos.CENTER_LEFT));
         return column;
     }
 
     private static TableColumn<ClaimRow, ClaimRow> numberColumn(
-            String title, String tip, Function<ClaimRow, String> text) {
-        var column = column(title, 76, 110, text);
+            String title, String tooltipText, Function<ClaimRow, String> cellText) {
+        var column = createColumn(title, 76, 110, cellText);
         column.getStyleClass().add("numbers");
         column.setCellFactory(_ -> {
-            var cell = new Cell(text, Pos.CENTER_RIGHT);
-            cell.setTooltip(Buttons.tooltip(tip));
+            var cell = new TextCell(cellText, Pos.CENTER_RIGHT);
+            cell.setTooltip(Buttons.createTooltip(tooltipText));
             return cell;
         });
         return column;
     }
 
-    private static final class Cell extends TableCell<ClaimRow, ClaimRow> {
+    private static final class TextCell extends TableCell<ClaimRow, ClaimRow> {
 
-        private final Function<ClaimRow, String> text;
+        private final Function<ClaimRow, String> cellText;
 
-        Cell(Function<ClaimRow, String> text, Pos alignment) {
-            this.text = text;
+        TextCell(Function<ClaimRow, String> cellText, Pos alignment) {
+            this.cellText = cellText;
             setAlignment(alignment);
         }
 
         @Override
         protected void updateItem(@Nullable ClaimRow row, boolean empty) {
             super.updateItem(row, empty);
-            setText(row == null || empty ? null : text.apply(row));
+            setText(row == null || empty ? null : cellText.apply(row));
         }
     }
 
@@ -130,8 +134,8 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 setGraphic(null);
                 return;
             }
-            setText(row.beingChecked() ? "checking" : row.finding().outcome().label());
-            setGraphic(row.beingChecked() ? spinner() : icon(row.finding().outcome()));
+            setText(row.isBeingChecked() ? "checking" : row.finding().verdict().label());
+            setGraphic(row.isBeingChecked() ? spinner() : verdictIcon(row.finding().verdict()));
         }
 
         private static Node spinner() {
@@ -140,8 +144,8 @@ final class ClaimsTable extends TableView<ClaimRow> {
             return spinner;
         }
 
-        private static Node icon(ClaimVerdict outcome) {
-            return switch (outcome) {
+        private static Node verdictIcon(ClaimVerdict verdict) {
+            return switch (verdict) {
                 case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
                 case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");
                 case VACUOUS, UNKNOWN -> Icons.of(Feather.ALERT_TRIANGLE, "icon-caution");

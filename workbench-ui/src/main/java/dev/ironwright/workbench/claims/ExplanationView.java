@@ -14,37 +14,38 @@ import java.util.function.Consumer;
 /// Displays the explanation of the selected claim's verdict.
 final class ExplanationView extends ScrollPane {
 
-    private final VBox lines = new VBox();
+    private final VBox linesBox = new VBox();
     private final Consumer<DisplayedTrace> openTrace;
 
     ExplanationView(ClaimsPageViewModel model, Consumer<DisplayedTrace> openTrace) {
         this.openTrace = openTrace;
-        var name = new Label();
-        name.getStyleClass().add("why-name");
-        name.setWrapText(true);
-        name.setMinHeight(USE_PREF_SIZE);
-        var doc = new Label();
-        doc.getStyleClass().add("quiet");
-        doc.setWrapText(true);
-        doc.setMinHeight(USE_PREF_SIZE);
-        lines.getStyleClass().add("why-lines");
-        var content = new VBox(6, name, doc, lines);
+        var nameLabel = new Label();
+        nameLabel.getStyleClass().add("why-name");
+        nameLabel.setWrapText(true);
+        nameLabel.setMinHeight(USE_PREF_SIZE);
+        var docLabel = new Label();
+        docLabel.getStyleClass().add("quiet");
+        docLabel.setWrapText(true);
+        docLabel.setMinHeight(USE_PREF_SIZE);
+        linesBox.getStyleClass().add("why-lines");
+        var content = new VBox(6, nameLabel, docLabel, linesBox);
         content.getStyleClass().add("why");
         setContent(content);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
-        model.selectedProperty().subscribe(_ -> showHeading(model.selectedRow(), name, doc));
+        model.selectedClaimProperty()
+                .subscribe(_ -> showHeading(model.selectedRow(), nameLabel, docLabel));
         model.explanationProperty().subscribe(this::showLines);
     }
 
-    private static void showHeading(Optional<ClaimRow> row, Label name, Label doc) {
-        name.setText(row.map(it -> it.name() + " · " + it.kind().word()).orElse(""));
-        doc.setText(row.map(ClaimRow::doc).orElse(""));
-        Panes.show(doc, !doc.getText().isEmpty());
+    private static void showHeading(Optional<ClaimRow> row, Label nameLabel, Label docLabel) {
+        nameLabel.setText(row.map(it -> it.name() + " · " + it.kind().displayName()).orElse(""));
+        docLabel.setText(row.map(ClaimRow::docComment).orElse(""));
+        Panes.setShown(docLabel, !docLabel.getText().isEmpty());
     }
 
     private void showLines(List<ReportLine> explanation) {
-        lines.getChildren()
+        linesBox.getChildren()
                 .setAll(explanation.stream().map(it -> new ReportLineView(it, openTrace)).toList());
         setVvalue(0);
     }

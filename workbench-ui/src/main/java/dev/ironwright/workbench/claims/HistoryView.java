@@ -30,12 +30,12 @@ final class HistoryView extends ScrollPane {
             grid.getColumnConstraints()
                     .add(new ColumnConstraints(MIN_COLUMN_WIDTH, -1, Double.MAX_VALUE));
         }
-        for (int client = 0; client < history.clients(); client++) {
-            var name = new Label("client " + client);
-            name.setMinWidth(USE_PREF_SIZE);
-            name.getStyleClass().add("history-client");
-            grid.add(name, 0, client);
-            addLane(client);
+        for (int clientIndex = 0; clientIndex < history.clients(); clientIndex++) {
+            var clientLabel = new Label("client " + clientIndex);
+            clientLabel.setMinWidth(USE_PREF_SIZE);
+            clientLabel.getStyleClass().add("history-client");
+            grid.add(clientLabel, 0, clientIndex);
+            addClientLane(clientIndex);
         }
         setContent(grid);
         setHbarPolicy(ScrollBarPolicy.AS_NEEDED);
@@ -44,53 +44,56 @@ final class HistoryView extends ScrollPane {
         getStyleClass().add("history-scroll");
     }
 
-    private void addLane(int client) {
+    private void addClientLane(int clientIndex) {
         var events = history.events();
         for (int i = 0; i < events.size(); i++) {
-            if (events.get(i).client() == client
+            if (events.get(i).client() == clientIndex
                     && events.get(i) instanceof Event.Invoked invocation) {
-                int end = returnIndex(events, i);
-                if (end == events.size()) {
-                    addBar(ValueText.call(invocation.call()), i, end, "history-open");
+                int endIndex = returnIndex(events, i);
+                if (endIndex == events.size()) {
+                    addOperationBar(
+                            ValueText.formatAsCall(invocation.call()), i, endIndex, "history-open");
                 } else {
-                    var returnEvent = (Event.Returned) events.get(end);
-                    addBar(
-                            text(returnEvent),
+                    var returnEvent = (Event.Returned) events.get(endIndex);
+                    addOperationBar(
+                            operationText(returnEvent),
                             i,
-                            end,
-                            end == history.explained() ? "history-stuck" : "");
+                            endIndex,
+                            endIndex == history.explained() ? "history-stuck" : "");
                 }
             }
         }
     }
 
-    /// Returns the index of the event that completes the operation invoked at `begin`, or the
-    /// number of events if the operation is still pending.
-    private static int returnIndex(List<Event> events, int begin) {
-        int end = begin + 1;
-        while (end < events.size() && events.get(end).client() != events.get(begin).client()) {
-            end++;
+    /// Returns the index of the event that completes the operation invoked at `invocationIndex`,
+    /// or the number of events if the operation is still pending.
+    private static int returnIndex(List<Event> events, int invocationIndex) {
+        int endIndex = invocationIndex + 1;
+        while (endIndex < events.size()
+                && events.get(endIndex).client() != events.get(invocationIndex).client()) {
+            endIndex++;
         }
-        return end;
+        return endIndex;
     }
 
-    private void addBar(String text, int begin, int end, String styleClass) {
-        var bar = new Label(text);
-        bar.setMaxWidth(Double.MAX_VALUE);
-        bar.setMinWidth(USE_PREF_SIZE);
-        bar.setTooltip(Buttons.tooltip(text));
-        bar.getStyleClass().add("history-bar");
+    private void addOperationBar(
+            String text, int invocationIndex, int endIndex, String styleClass) {
+        var operationBar = new Label(text);
+        operationBar.setMaxWidth(Double.MAX_VALUE);
+        operationBar.setMinWidth(USE_PREF_SIZE);
+        operationBar.setTooltip(Buttons.createTooltip(text));
+        operationBar.getStyleClass().add("history-bar");
         if (!styleClass.isEmpty()) {
-            bar.getStyleClass().add(styleClass);
+            operationBar.getStyleClass().add(styleClass);
         }
-        int lane = history.events().get(begin).client();
-        grid.add(bar, begin + 1, lane, end - begin + 1, 1);
+        int clientLane = history.events().get(invocationIndex).client();
+        grid.add(operationBar, invocationIndex + 1, clientLane, endIndex - invocationIndex + 1, 1);
     }
 
-    private static String text(Event.Returned returnEvent) {
-        var call = ValueText.call(returnEvent.call());
+    private static String operationText(Event.Returned returnEvent) {
+        var callText = ValueText.formatAsCall(returnEvent.call());
         return returnEvent.result() == Sequential.Done.DONE
-                ? call
-                : call + " → " + ValueText.of(returnEvent.result());
+                ? callText
+                : callText + " → " + ValueText.of(returnEvent.result());
     }
 }

@@ -1,15 +1,15 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionReport.Consecution;
+import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.claims.InductionViewModel.Conjunct;
 import dev.ironwright.workbench.claims.InductionViewModel.State;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.control.Button;
@@ -34,12 +34,12 @@ import java.util.function.Consumer;
 /// counterexamples.
 public final class InductionView extends ScrollPane {
 
-    private static final String SELECTED_CELL = "cell-shown";
+    private static final String SELECTED_CELL_STYLE = "cell-shown";
 
-    private final FlowPane choices = new FlowPane(12, 6);
+    private final FlowPane invariantChoicesPane = new FlowPane(12, 6);
     private final VBox resultBox = new VBox(6);
     private final VBox detailsBox = new VBox(6);
-    private final Map<Consecution, Button> buttons = new HashMap<>();
+    private final Map<Consecution, Button> buttonsByCheck = new HashMap<>();
     private final Consumer<DisplayedTrace> openTrace;
 
     /// @param runCheck starts an induction check of the open model
@@ -47,25 +47,25 @@ public final class InductionView extends ScrollPane {
     public InductionView(
             InductionViewModel model, Runnable runCheck, Consumer<DisplayedTrace> openTrace) {
         this.openTrace = openTrace;
-        var run =
-                Buttons.labelled(
+        var checkButton =
+                Buttons.labelledButton(
                         Feather.PLAY,
                         "Check",
                         "Check whether the selected invariants are inductive",
                         runCheck);
-        run.setId("decide-induction");
-        run.disableProperty().bind(model.isBusy());
-        var cancel =
-                Buttons.labelled(
+        checkButton.setId("decide-induction");
+        checkButton.disableProperty().bind(model.isBusy());
+        var cancelButton =
+                Buttons.labelledButton(
                         Feather.SQUARE, "Cancel", "Stop the induction check", model::cancel);
-        cancel.setId("cancel-induction");
-        cancel.disableProperty().bind(model.isBusy().not());
+        cancelButton.setId("cancel-induction");
+        cancelButton.disableProperty().bind(model.isBusy().not());
         var content =
                 new VBox(
                         8,
-                        Panes.heading("Are these invariants jointly inductive?"),
-                        choices,
-                        new HBox(8, run, cancel),
+                        Panes.headingLabel("Are these invariants jointly inductive?"),
+                        invariantChoicesPane,
+                        new HBox(8, checkButton, cancelButton),
                         resultBox,
                         detailsBox);
         content.getStyleClass().add("why");
@@ -73,22 +73,28 @@ public final class InductionView extends ScrollPane {
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
         model.conjunctsProperty()
-                .subscribe(conjuncts -> showConjuncts(choices, conjuncts, "conjunct-"));
+                .subscribe(
+                        conjuncts -> showConjuncts(invariantChoicesPane, conjuncts, "conjunct-"));
         model.stateProperty().subscribe(this::showState);
     }
 
-    static void showConjuncts(FlowPane choices, List<Conjunct> conjuncts, String idPrefix) {
-        choices.getChildren().setAll(conjuncts.stream().map(it -> box(it, idPrefix)).toList());
+    static void showConjuncts(
+            FlowPane invariantChoicesPane, List<Conjunct> conjuncts, String idPrefix) {
+        invariantChoicesPane
+                .getChildren()
+                .setAll(conjuncts.stream().map(it -> createCheckBox(it, idPrefix)).toList());
         if (conjuncts.isEmpty()) {
-            choices.getChildren().add(text("The model has no state invariants.", "quiet"));
+            invariantChoicesPane
+                    .getChildren()
+                    .add(wrappedLabel("The model has no state invariants.", "quiet"));
         }
     }
 
-    private static CheckBox box(Conjunct conjunct, String idPrefix) {
-        var box = new CheckBox(conjunct.name());
-        box.selectedProperty().bindBidirectional(conjunct.chosen());
-        box.setId(idPrefix + conjunct.name());
-        return box;
+    private static CheckBox createCheckBox(Conjunct conjunct, String idPrefix) {
+        var checkBox = new CheckBox(conjunct.name());
+        checkBox.selectedProperty().bindBidirectional(conjunct.selected());
+        checkBox.setId(idPrefix + conjunct.name());
+        return checkBox;
     }
 
     private void showState(State state) {
@@ -98,17 +104,17 @@ public final class InductionView extends ScrollPane {
                     resultBox
                             .getChildren()
                             .setAll(
-                                    text(
+                                    wrappedLabel(
                                             "Checks that every step preserves the selected"
                                                     + " invariants from any type-correct state,"
                                                     + " including unreachable ones.",
                                             "quiet"));
-            case State.Working(var progress) ->
-                    resultBox.getChildren().setAll(text(progress, "quiet"));
+            case State.Running(var progress) ->
+                    resultBox.getChildren().setAll(wrappedLabel(progress, "quiet"));
             case State.Failed(var reason) ->
-                    resultBox.getChildren().setAll(text(reason, "why-text"));
-            case State.Done(var subject, var report) -> {
-                var summary = new InductionDocument(report).summary();
+                    resultBox.getChildren().setAll(wrappedLabel(reason, "why-text"));
+            case State.Finished(var subject, var report) -> {
+                var summary = new InductionDocument(report).summaryReport();
                 resultBox
                         .getChildren()
                         .setAll(
@@ -117,72 +123,94 @@ public final class InductionView extends ScrollPane {
                                         .toList());
                 resultBox
                         .getChildren()
-                        .addAll(text(subject.command(), "why-code"), matrix(subject, report));
-                report.matrix().stream()
-                        .filter(each -> each.answer() instanceof InductionAnswer.Broken)
+                        .addAll(
+                                wrappedLabel(subject.commandLine(), "why-code"),
+                                createMatrixGrid(subject, report));
+                report.consecutionResults().stream()
+                        .filter(consecution ->
+                                consecution.outcome() instanceof ObligationOutcome.Broken)
                         .findFirst()
-                        .ifPresent(each -> show(subject, report, each));
+                        .ifPresent(consecution -> selectCheck(subject, report, consecution));
             }
         }
     }
 
-    private GridPane matrix(Subject subject, InductionReport report) {
-        buttons.clear();
+    private GridPane createMatrixGrid(ConfiguredModel subject, InductionReport report) {
+        buttonsByCheck.clear();
         var grid = new GridPane(6, 4);
         grid.getStyleClass().add("induction-matrix");
-        var actions = report.matrix().stream().map(Consecution::action).distinct().toList();
-        var rows = report.matrix().stream().map(Consecution::invariant).distinct().toList();
-        grid.add(Panes.heading("initially"), 1, 0);
-        for (int i = 0; i < actions.size(); i++) {
-            grid.add(Panes.heading(actions.get(i)), i + 2, 0);
+        var actionNames =
+                report.consecutionResults().stream()
+                        .map(Consecution::actionName)
+                        .distinct()
+                        .toList();
+        var invariantNames =
+                report.consecutionResults().stream()
+                        .map(Consecution::invariantName)
+                        .distinct()
+                        .toList();
+        grid.add(Panes.headingLabel("initially"), 1, 0);
+        for (int i = 0; i < actionNames.size(); i++) {
+            grid.add(Panes.headingLabel(actionNames.get(i)), i + 2, 0);
         }
-        for (int i = 0; i < rows.size(); i++) {
-            var name = new Label(rows.get(i));
-            name.setMinWidth(USE_PREF_SIZE);
-            grid.add(name, 0, i + 1);
-            var initialStateResult = new InductionDocument(report).initially(rows.get(i));
+        for (int i = 0; i < invariantNames.size(); i++) {
+            var invariantLabel = new Label(invariantNames.get(i));
+            invariantLabel.setMinWidth(USE_PREF_SIZE);
+            grid.add(invariantLabel, 0, i + 1);
+            var initialStateResult =
+                    new InductionDocument(report).initiationStatus(invariantNames.get(i));
             grid.add(
-                    text(
+                    wrappedLabel(
                             initialStateResult.text(),
-                            ReportLineView.cellStyle(initialStateResult.mood())),
+                            ReportLineView.cellStyleClass(initialStateResult.severity())),
                     1,
                     i + 1);
         }
-        for (var inductionCheck : report.matrix()) {
+        for (var inductionCheck : report.consecutionResults()) {
             grid.add(
-                    button(subject, report, inductionCheck),
-                    actions.indexOf(inductionCheck.action()) + 2,
-                    rows.indexOf(inductionCheck.invariant()) + 1);
+                    createCellButton(subject, report, inductionCheck),
+                    actionNames.indexOf(inductionCheck.actionName()) + 2,
+                    invariantNames.indexOf(inductionCheck.invariantName()) + 1);
         }
         return grid;
     }
 
-    private Button button(Subject subject, InductionReport report, Consecution inductionCheck) {
-        var status = InductionDocument.status(inductionCheck.answer());
-        var button = new Button(status.text() + "  " + Words.duration(inductionCheck.time()));
-        button.getStyleClass().addAll("matrix-cell", ReportLineView.cellStyle(status.mood()));
+    private Button createCellButton(
+            ConfiguredModel subject, InductionReport report, Consecution inductionCheck) {
+        var status = InductionDocument.statusText(inductionCheck.outcome());
+        var button =
+                new Button(
+                        status.text()
+                                + "  "
+                                + TextFormat.formatDuration(inductionCheck.timeSpent()));
+        button.getStyleClass()
+                .addAll("matrix-cell", ReportLineView.cellStyleClass(status.severity()));
         button.setMaxWidth(Double.MAX_VALUE);
-        button.setOnAction(_ -> show(subject, report, inductionCheck));
-        buttons.put(inductionCheck, button);
+        button.setOnAction(_ -> selectCheck(subject, report, inductionCheck));
+        buttonsByCheck.put(inductionCheck, button);
         return button;
     }
 
     /// Highlights one entry of the invariant-by-action table, and shows the details of that
     /// induction check.
-    private void show(Subject subject, InductionReport report, Consecution inductionCheck) {
-        buttons.forEach((each, button) -> button.getStyleClass().remove(SELECTED_CELL));
-        Optional.ofNullable(buttons.get(inductionCheck))
-                .ifPresent(it -> it.getStyleClass().add(SELECTED_CELL));
-        show(ReportLine.of(subject, new InductionDocument(report).cell(inductionCheck)));
+    private void selectCheck(
+            ConfiguredModel subject, InductionReport report, Consecution inductionCheck) {
+        buttonsByCheck.forEach(
+                (consecution, button) -> button.getStyleClass().remove(SELECTED_CELL_STYLE));
+        Optional.ofNullable(buttonsByCheck.get(inductionCheck))
+                .ifPresent(it -> it.getStyleClass().add(SELECTED_CELL_STYLE));
+        showDetails(
+                ReportLine.of(
+                        subject, new InductionDocument(report).consecutionReport(inductionCheck)));
     }
 
-    private void show(List<ReportLine> lines) {
-        var views = new ArrayList<ReportLineView>();
-        lines.forEach(line -> views.add(new ReportLineView(line, openTrace)));
-        detailsBox.getChildren().setAll(views);
+    private void showDetails(List<ReportLine> lines) {
+        var lineViews = new ArrayList<ReportLineView>();
+        lines.forEach(line -> lineViews.add(new ReportLineView(line, openTrace)));
+        detailsBox.getChildren().setAll(lineViews);
     }
 
-    static Label text(String text, String styleClass) {
+    static Label wrappedLabel(String text, String styleClass) {
         var label = new Label(text);
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);

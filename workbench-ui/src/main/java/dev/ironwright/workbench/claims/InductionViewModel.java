@@ -7,7 +7,7 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
@@ -30,11 +30,11 @@ public final class InductionViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State.Idle());
-    private final BooleanBinding busy =
-            Bindings.createBooleanBinding(() -> state.get() instanceof State.Working, state);
+    private final BooleanBinding isBusy =
+            Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
 
     /// An invariant that the user can include in the induction check.
-    public record Conjunct(String name, BooleanProperty chosen) {}
+    public record Conjunct(String name, BooleanProperty selected) {}
 
     /// The status of the induction check.
     public sealed interface State {
@@ -43,10 +43,10 @@ public final class InductionViewModel {
         record Idle() implements State {}
 
         /// The check is running.
-        record Working(String progress) implements State {}
+        record Running(String progressText) implements State {}
 
         /// The check finished or reached a limit.
-        record Done(Subject subject, InductionReport report) implements State {}
+        record Finished(ConfiguredModel subject, InductionReport report) implements State {}
 
         /// The check could not run, for the given reason.
         record Failed(String reason) implements State {}
@@ -68,23 +68,23 @@ public final class InductionViewModel {
 
     /// True while the check is running.
     public BooleanBinding isBusy() {
-        return busy;
+        return isBusy;
     }
 
     /// Offers the invariants of a model; all of them are chosen.
-    void show(Loaded model) {
+    void showInvariants(Loaded model) {
         clear();
-        conjuncts.set(conjuncts(model));
+        conjuncts.set(candidateConjuncts(model));
     }
 
-    static List<Conjunct> conjuncts(Loaded model) {
-        return InductionCheck.candidates(model.model()).stream()
+    static List<Conjunct> candidateConjuncts(Loaded model) {
+        return InductionCheck.candidateInvariantNames(model.model()).stream()
                 .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
                 .toList();
     }
 
     void clear() {
-        job.discard();
+        job.discardRun();
         conjuncts.set(List.of());
         state.set(new State.Idle());
     }
@@ -95,7 +95,10 @@ public final class InductionViewModel {
     }
 
     static List<String> selectedNames(List<Conjunct> conjuncts) {
-        return conjuncts.stream().filter(each -> each.chosen().get()).map(Conjunct::name).toList();
+        return conjuncts.stream()
+                .filter(conjunct -> conjunct.selected().get())
+                .map(Conjunct::name)
+                .toList();
     }
 
     /// Returns the invariants to list on the command line, or none if all are selected.
@@ -104,8 +107,8 @@ public final class InductionViewModel {
     }
 
     /// Checks whether the selected invariants are inductive within the subject's bounds.
-    public void check(Subject subject) {
-        if (busy.get()) {
+    public void checkInduction(ConfiguredModel subject) {
+        if (isBusy.get()) {
             return;
         }
         if (selectedNames().isEmpty()) {
@@ -113,20 +116,20 @@ public final class InductionViewModel {
             return;
         }
         var inductionCheck = createCheck(subject);
-        state.set(new State.Working("preparing"));
+        state.set(new State.Running("preparing"));
         job.start(
                 inductionCheck::run,
-                progress -> state.set(new State.Working(progress)),
-                report -> state.set(new State.Done(subject, report)),
-                thrown -> state.set(new State.Failed(reportFailure(thrown, threads))));
+                progressText -> state.set(new State.Running(progressText)),
+                report -> state.set(new State.Finished(subject, report)),
+                throwable -> state.set(new State.Failed(reportFailure(throwable, threads))));
     }
 
     /// Stops the check, leaving the remaining obligations undecided.
     public void cancel() {
-        job.control().stop();
+        job.stopControl().stop();
     }
 
-    private InductionCheck createCheck(Subject subject) {
+    private InductionCheck createCheck(ConfiguredModel subject) {
         var applicableInvariants =
                 selectedNames().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
@@ -135,20 +138,20 @@ public final class InductionViewModel {
                 subject.instance(),
                 applicableInvariants,
                 List.of(),
-                withDefaultLimits(subject.plan()));
+                withDefaultLimits(subject.searchPlan()));
     }
 
     /// Applies the default limits of `induct` and `infer`.
     static Plan withDefaultLimits(Plan plan) {
-        return plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
-                .withMaxTime(InductionLimits.DEFAULT.time());
+        return plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.DEFAULT_MAX_STATES))
+                .withMaxTime(InductionLimits.DEFAULT.totalTimeLimit());
     }
 
     /// Returns the message of a failure, and reports it as an internal error if it is one.
-    static String reportFailure(Throwable thrown, Threads threads) {
-        if (!(thrown instanceof InductionException || thrown instanceof MistakeException)) {
-            threads.failed().accept(thrown);
+    static String reportFailure(Throwable throwable, Threads threads) {
+        if (!(throwable instanceof InductionException || throwable instanceof MistakeException)) {
+            threads.failureHandler().accept(throwable);
         }
-        return Optional.ofNullable(thrown.getMessage()).orElseGet(thrown::toString);
+        return Optional.ofNullable(throwable.getMessage()).orElseGet(throwable::toString);
     }
 }

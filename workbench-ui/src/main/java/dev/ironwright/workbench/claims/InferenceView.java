@@ -2,11 +2,11 @@ package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.workbench.claims.InferenceViewModel.State;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
@@ -25,38 +25,39 @@ import java.util.function.Consumer;
 /// The Lemmas tab: shows inferred lemmas with their dependencies and counterexamples, and inserts
 /// them into the model.
 public final class InferenceView extends ScrollPane {
-    private final FlowPane choices = new FlowPane(12, 6);
+    private final FlowPane invariantChoicesPane = new FlowPane(12, 6);
     private final VBox resultBox = new VBox(6);
     private final Consumer<DisplayedTrace> openTrace;
     private final Button insertButton;
-    private final ObservableBooleanValue sourceEditable;
+    private final ObservableBooleanValue isSourceEditable;
 
-    /// @param infer starts an inference for the open model
+    /// @param startInference starts an inference for the open model
     /// @param insertLemmas adds the inferred lemmas to the model's source
-    /// @param sourceEditable whether the model's source can be changed
+    /// @param isSourceEditable whether the model's source can be changed
     /// @param openTrace shows a trace
     public InferenceView(
             InferenceViewModel model,
-            Runnable infer,
+            Runnable startInference,
             Runnable insertLemmas,
-            ObservableBooleanValue sourceEditable,
+            ObservableBooleanValue isSourceEditable,
             Consumer<DisplayedTrace> openTrace) {
         this.openTrace = openTrace;
-        this.sourceEditable = sourceEditable;
-        var run =
-                Buttons.labelled(
+        this.isSourceEditable = isSourceEditable;
+        var inferButton =
+                Buttons.labelledButton(
                         Feather.PLAY,
                         "Infer",
                         "Find lemmas that make the selected invariants inductive",
-                        infer);
-        run.setId("infer-lemmas");
-        run.disableProperty().bind(model.isBusy());
-        var cancel =
-                Buttons.labelled(Feather.SQUARE, "Cancel", "Stop the inference", model::cancel);
-        cancel.setId("cancel-inference");
-        cancel.disableProperty().bind(model.isBusy().not());
+                        startInference);
+        inferButton.setId("infer-lemmas");
+        inferButton.disableProperty().bind(model.isBusy());
+        var cancelButton =
+                Buttons.labelledButton(
+                        Feather.SQUARE, "Cancel", "Stop the inference", model::cancel);
+        cancelButton.setId("cancel-inference");
+        cancelButton.disableProperty().bind(model.isBusy().not());
         insertButton =
-                Buttons.labelled(
+                Buttons.labelledButton(
                         Feather.PLUS,
                         "Insert into the model",
                         "Add the lemmas to the protocol's class, and save",
@@ -66,27 +67,27 @@ public final class InferenceView extends ScrollPane {
                 .disableProperty()
                 .bind(
                         Bindings.createBooleanBinding(
-                                () -> model.lemmas().isEmpty() || !sourceEditable.get(),
+                                () -> model.lemmas().isEmpty() || !isSourceEditable.get(),
                                 model.stateProperty(),
-                                sourceEditable));
+                                isSourceEditable));
         var content =
                 new VBox(
                         8,
-                        Panes.heading("Which lemmas make these invariants inductive?"),
-                        choices,
-                        new FlowPane(8, 6, run, cancel, insertButton),
+                        Panes.headingLabel("Which lemmas make these invariants inductive?"),
+                        invariantChoicesPane,
+                        new FlowPane(8, 6, inferButton, cancelButton, insertButton),
                         resultBox);
         content.getStyleClass().add("why");
         setContent(content);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
-        model.propertiesProperty()
-                .subscribe(
-                        conjuncts -> InductionView.showConjuncts(choices, conjuncts, "property-"));
-        model.stateProperty().subscribe(this::show);
+        model.invariantChoicesProperty()
+                .subscribe(conjuncts ->
+                        InductionView.showConjuncts(invariantChoicesPane, conjuncts, "property-"));
+        model.stateProperty().subscribe(this::showState);
     }
 
-    private void show(State state) {
+    private void showState(State state) {
         resultBox.getChildren().clear();
         switch (state) {
             case State.Idle _ ->
@@ -95,44 +96,44 @@ public final class InferenceView extends ScrollPane {
                                     + " every counterexample to induction. Invariants that are not"
                                     + " selected are ignored.",
                             "quiet");
-            case State.Working(var progress) -> addText(progress, "quiet");
+            case State.Running(var progress) -> addText(progress, "quiet");
             case State.Failed(var reason) -> addText(reason, "why-text");
-            case State.Done(var subject, var result) -> showResult(subject, result);
+            case State.Finished(var subject, var result) -> showResult(subject, result);
         }
     }
 
-    private void showResult(Subject subject, InferenceResult result) {
+    private void showResult(ConfiguredModel subject, InferenceResult result) {
         var document = new InferenceDocument(result);
-        var summary = lines(subject, document.summary());
-        resultBox.getChildren().add(summary.getFirst());
-        if (!result.lemmas().isEmpty() && !sourceEditable.get()) {
+        var summaryViews = createLineViews(subject, document.summaryReport());
+        resultBox.getChildren().add(summaryViews.getFirst());
+        if (!result.lemmas().isEmpty() && !isSourceEditable.get()) {
             addText(
                     "To insert the lemmas into a built-in protocol, first save a copy on the Model"
                             + " page.",
                     "quiet");
         }
         for (var lemma : result.lemmas()) {
-            var details = new VBox(6);
-            details.getChildren().setAll(lines(subject, document.lemma(lemma)));
-            var pane = new TitledPane(lemma.name(), details);
-            pane.setMnemonicParsing(false);
-            pane.setAnimated(false);
-            pane.setMinWidth(0);
-            pane.setExpanded(lemma.equals(result.lemmas().getFirst()));
-            pane.getStyleClass().addAll("lemma", "dense");
-            resultBox.getChildren().add(pane);
+            var detailsBox = new VBox(6);
+            detailsBox.getChildren().setAll(createLineViews(subject, document.lemmaReport(lemma)));
+            var lemmaPane = new TitledPane(lemma.name(), detailsBox);
+            lemmaPane.setMnemonicParsing(false);
+            lemmaPane.setAnimated(false);
+            lemmaPane.setMinWidth(0);
+            lemmaPane.setExpanded(lemma.equals(result.lemmas().getFirst()));
+            lemmaPane.getStyleClass().addAll("lemma", "dense");
+            resultBox.getChildren().add(lemmaPane);
         }
-        resultBox.getChildren().addAll(summary.subList(1, summary.size()));
-        addText(subject.command(), "why-code");
+        resultBox.getChildren().addAll(summaryViews.subList(1, summaryViews.size()));
+        addText(subject.commandLine(), "why-code");
     }
 
-    private List<ReportLineView> lines(Subject subject, Document document) {
+    private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {
         return ReportLine.of(subject, document).stream()
                 .map(line -> new ReportLineView(line, openTrace))
                 .toList();
     }
 
     private void addText(String text, String styleClass) {
-        resultBox.getChildren().add(InductionView.text(text, styleClass));
+        resultBox.getChildren().add(InductionView.wrappedLabel(text, styleClass));
     }
 }

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
@@ -19,12 +19,12 @@ import java.util.List;
 public final class InferenceViewModel {
     private final Threads threads;
     private final BackgroundJob<String> job;
-    private final ReadOnlyObjectWrapper<List<InductionViewModel.Conjunct>> properties =
+    private final ReadOnlyObjectWrapper<List<InductionViewModel.Conjunct>> invariantChoices =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State.Idle());
-    private final BooleanBinding busy =
-            Bindings.createBooleanBinding(() -> state.get() instanceof State.Working, state);
+    private final BooleanBinding isBusy =
+            Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
 
     /// The status of the inference.
     public sealed interface State {
@@ -32,10 +32,10 @@ public final class InferenceViewModel {
         record Idle() implements State {}
 
         /// The inference is running.
-        record Working(String progress) implements State {}
+        record Running(String progressText) implements State {}
 
         /// The inference finished or reached a limit.
-        record Done(Subject subject, InferenceResult result) implements State {}
+        record Finished(ConfiguredModel subject, InferenceResult result) implements State {}
 
         /// The inference could not run, or its lemmas could not be inserted.
         record Failed(String reason) implements State {}
@@ -47,8 +47,8 @@ public final class InferenceViewModel {
     }
 
     /// The invariants that can be selected as properties.
-    public ReadOnlyObjectProperty<List<InductionViewModel.Conjunct>> propertiesProperty() {
-        return properties.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<InductionViewModel.Conjunct>> invariantChoicesProperty() {
+        return invariantChoices.getReadOnlyProperty();
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -56,54 +56,56 @@ public final class InferenceViewModel {
     }
 
     public BooleanBinding isBusy() {
-        return busy;
+        return isBusy;
     }
 
-    void show(Loaded model) {
+    void showInvariants(Loaded model) {
         clear();
-        properties.set(InductionViewModel.conjuncts(model));
+        invariantChoices.set(InductionViewModel.candidateConjuncts(model));
     }
 
     void clear() {
-        job.discard();
-        properties.set(List.of());
+        job.discardRun();
+        invariantChoices.set(List.of());
         state.set(new State.Idle());
     }
 
     /// Returns the names of the selected properties.
     public List<String> selectedNames() {
-        return InductionViewModel.selectedNames(properties.get());
+        return InductionViewModel.selectedNames(invariantChoices.get());
     }
 
     /// Returns the inferred lemmas; none unless an inference has succeeded.
     public List<InferenceOutcome.InferredLemma> lemmas() {
-        return state.get() instanceof State.Done(var _, var result) ? result.lemmas() : List.of();
+        return state.get() instanceof State.Finished(var _, var result)
+                ? result.lemmas()
+                : List.of();
     }
 
-    public void infer(Subject subject) {
-        if (busy.get()) {
+    public void inferLemmas(ConfiguredModel subject) {
+        if (isBusy.get()) {
             return;
         }
-        var names =
+        var applicableInvariants =
                 selectedNames().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
-        if (names.isEmpty()) {
+        if (applicableInvariants.isEmpty()) {
             showError("Select at least one invariant.");
             return;
         }
-        var check =
+        var inferenceCheck =
                 new InferenceCheck(
-                        subject.model(),
+                        subject.loadedModel(),
                         subject.instance(),
-                        names,
-                        InductionViewModel.withDefaultLimits(subject.plan()));
-        state.set(new State.Working("preparing"));
+                        applicableInvariants,
+                        InductionViewModel.withDefaultLimits(subject.searchPlan()));
+        state.set(new State.Running("preparing"));
         job.start(
-                check::run,
-                progress -> state.set(new State.Working(progress)),
-                result -> state.set(new State.Done(subject, result)),
-                thrown -> showError(InductionViewModel.reportFailure(thrown, threads)));
+                inferenceCheck::run,
+                progressText -> state.set(new State.Running(progressText)),
+                result -> state.set(new State.Finished(subject, result)),
+                throwable -> showError(InductionViewModel.reportFailure(throwable, threads)));
     }
 
     public void showError(String reason) {
@@ -112,6 +114,6 @@ public final class InferenceViewModel {
 
     /// Stops the inference, keeping the best result so far.
     public void cancel() {
-        job.control().stop();
+        job.stopControl().stop();
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.text.DocumentText;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.ArrayList;
@@ -40,27 +40,27 @@ public record ReportLine(
     }
 
     /// Renders a report as lines, with its conclusion and warnings first.
-    public static List<ReportLine> of(Subject subject, Document document) {
+    public static List<ReportLine> of(ConfiguredModel subject, ReportDocument document) {
         var lines = new ArrayList<ReportLine>();
-        document.conclusion().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
-        document.warnings().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
+        document.conclusion().forEach(it -> lines.add(of(styleFor(it.severity()), it.toString())));
+        document.warnings().forEach(it -> lines.add(of(styleFor(it.severity()), it.toString())));
         for (var block : document.body()) {
             switch (block) {
                 case DocumentBlock.Heading(var text) -> lines.add(of(Style.HEADING, text));
                 case DocumentBlock.Text(var severity, var _, var text) ->
-                        lines.add(of(style(severity), text));
-                case DocumentBlock.Items(var label, var items) ->
+                        lines.add(of(styleFor(severity), text));
+                case DocumentBlock.InlineItems(var label, var items) ->
                         lines.add(
                                 of(
                                         Style.TEXT,
                                         (label.isEmpty() ? "" : label + ": ")
                                                 + String.join(" · ", items)));
-                case DocumentBlock.Code code -> lines.add(of(Style.CODE, code.text()));
-                case DocumentBlock.Steps(var text, var _, var trace) ->
+                case DocumentBlock.Code codeBlock -> lines.add(of(Style.CODE, codeBlock.text()));
+                case DocumentBlock.FullTrace(var text, var _, var trace) ->
                         lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
                 case DocumentBlock.TraceLink(var _, var text, var trace) ->
                         lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
-                case DocumentBlock.Table _, DocumentBlock.History _ ->
+                case DocumentBlock.Table _, DocumentBlock.HistoryTimeline _ ->
                         lines.add(
                                 new ReportLine(
                                         Style.CODE,
@@ -68,27 +68,28 @@ public record ReportLine(
                                         Optional.empty(),
                                         Optional.of(block)));
                 case DocumentBlock.ModelError _ -> lines.add(of(Style.CODE, plainText(block)));
-                case DocumentBlock.Gap _ -> {}
+                case DocumentBlock.VerticalGap _ -> {}
             }
         }
         return lines;
     }
 
     /// Renders a report, followed by the command that produces it in a terminal.
-    public static List<ReportLine> of(Subject subject, Document document, String command) {
+    public static List<ReportLine> of(
+            ConfiguredModel subject, ReportDocument document, String commandLine) {
         return of(
                 subject,
-                document.with(
+                document.withBlocks(
                         List.of(
                                 new DocumentBlock.Heading("Equivalent command"),
-                                new DocumentBlock.Code(Severity.NEUTRAL, 1, command))));
+                                new DocumentBlock.Code(Severity.NEUTRAL, 1, commandLine))));
     }
 
     private static String plainText(DocumentBlock block) {
-        return String.join("\n", DocumentText.PLAIN.lines(block));
+        return String.join("\n", DocumentTextRenderer.UNCOLOURED.renderLines(block));
     }
 
-    private static Style style(Severity severity) {
+    private static Style styleFor(Severity severity) {
         return switch (severity) {
             case GOOD -> Style.GOOD;
             case BAD -> Style.BAD;

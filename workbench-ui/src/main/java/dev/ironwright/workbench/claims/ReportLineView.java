@@ -3,7 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.CopyField;
+import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -32,66 +32,67 @@ public final class ReportLineView extends HBox {
         setAlignment(Pos.TOP_LEFT);
         if (line.figure().isPresent()) {
             var block = line.figure().get();
-            Node figure =
-                    block instanceof DocumentBlock.History(var history)
+            Node figureNode =
+                    block instanceof DocumentBlock.HistoryTimeline(var history)
                             ? new HistoryView(history)
-                            : table((DocumentBlock.Table) block);
-            HBox.setHgrow(figure, Priority.ALWAYS);
-            getChildren().add(figure);
+                            : createTableGrid((DocumentBlock.Table) block);
+            HBox.setHgrow(figureNode, Priority.ALWAYS);
+            getChildren().add(figureNode);
             return;
         }
         switch (line.style()) {
             case HEADING -> {
-                var heading = text(line, "heading");
+                var heading = createLabel(line, "heading");
                 heading.getStyleClass().add("why-heading");
                 getChildren().add(heading);
             }
-            case TEXT -> getChildren().add(text(line, "why-text"));
+            case TEXT -> getChildren().add(createLabel(line, "why-text"));
             case GOOD ->
                     getChildren()
                             .addAll(
-                                    iconHolder(Icons.of(Feather.CHECK, "icon-good")),
-                                    text(line, "why-text"));
+                                    wrapIcon(Icons.of(Feather.CHECK, "icon-good")),
+                                    createLabel(line, "why-text"));
             case BAD ->
                     getChildren()
                             .addAll(
-                                    iconHolder(Icons.of(Feather.X, "icon-bad")),
-                                    text(line, "why-text"));
+                                    wrapIcon(Icons.of(Feather.X, "icon-bad")),
+                                    createLabel(line, "why-text"));
             case CAUTION ->
                     getChildren()
                             .addAll(
-                                    iconHolder(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
-                                    text(line, "why-text"));
-            case QUIET -> getChildren().add(text(line, "quiet"));
-            case CODE -> getChildren().add(text(line, "why-code"));
+                                    wrapIcon(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
+                                    createLabel(line, "why-text"));
+            case QUIET -> getChildren().add(createLabel(line, "quiet"));
+            case CODE -> getChildren().add(createLabel(line, "why-code"));
         }
         line.trace()
                 .ifPresent(trace -> {
-                    var button = Buttons.link("Open the trace", () -> openTrace.accept(trace));
+                    var button =
+                            Buttons.linkButton("Open the trace", () -> openTrace.accept(trace));
                     button.getStyleClass().add("open-trace");
                     setAlignment(Pos.CENTER_LEFT);
                     getChildren().addAll(Panes.spacer(), button);
                 });
     }
 
-    private static Node table(DocumentBlock.Table table) {
+    private static Node createTableGrid(DocumentBlock.Table table) {
         var grid = new GridPane(12, 4);
-        for (int row = 0; row < table.rows().size(); row++) {
-            for (var cell : table.rows().get(row)) {
+        for (int rowIndex = 0; rowIndex < table.rows().size(); rowIndex++) {
+            for (var cell : table.rows().get(rowIndex)) {
                 var label =
-                        text(
+                        createLabel(
                                 ReportLine.of(ReportLine.Style.TEXT, cell.text()),
-                                row == 0 ? "quiet" : cellStyle(cell.mood()));
+                                rowIndex == 0 ? "quiet" : cellStyleClass(cell.severity()));
                 if (cell.text().length() <= MAX_UNWRAPPED_CELL_LENGTH) {
                     label.setMinWidth(USE_PREF_SIZE);
                 }
-                grid.addRow(row, label);
+                grid.addRow(rowIndex, label);
             }
         }
         return grid;
     }
 
-    static String cellStyle(Severity severity) {
+    static String cellStyleClass(Severity severity) {
         return switch (severity) {
             case GOOD -> "cell-good";
             case BAD -> "cell-bad";
@@ -100,20 +101,20 @@ public final class ReportLineView extends HBox {
         };
     }
 
-    private static Label text(ReportLine line, String styleClass) {
+    private static Label createLabel(ReportLine line, String styleClass) {
         var label = new Label(line.text());
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);
         label.setMinHeight(USE_PREF_SIZE);
         label.setMaxWidth(Double.MAX_VALUE);
-        var copy = new MenuItem("Copy");
-        copy.setOnAction(_ -> CopyField.copy(line.text()));
-        label.setContextMenu(new ContextMenu(copy));
+        var copyItem = new MenuItem("Copy");
+        copyItem.setOnAction(_ -> CopyableTextField.copyToClipboard(line.text()));
+        label.setContextMenu(new ContextMenu(copyItem));
         HBox.setHgrow(label, Priority.ALWAYS);
         return label;
     }
 
-    private static Node iconHolder(Node icon) {
+    private static Node wrapIcon(Node icon) {
         var iconBox = new HBox(icon);
         iconBox.setMinWidth(USE_PREF_SIZE);
         iconBox.setMaxHeight(USE_PREF_SIZE);

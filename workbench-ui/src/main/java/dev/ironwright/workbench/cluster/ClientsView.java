@@ -24,51 +24,57 @@ import java.util.List;
 /// latency.
 final class ClientsView extends VBox {
 
-    private static final List<Integer> CLIENT_COUNTS = List.of(0, 1, 4, 16, 64, 256);
+    private static final List<Integer> CLIENT_COUNT_CHOICES = List.of(0, 1, 4, 16, 64, 256);
 
     ClientsView(ClusterViewModel model) {
         getStyleClass().add("clients");
-        var request = new TextField();
-        request.setId("request");
-        request.setPromptText("Request");
-        request.textProperty().bindBidirectional(model.requestProperty());
-        request.setOnAction(_ -> model.sendRequest());
-        HBox.setHgrow(request, Priority.ALWAYS);
+        var requestField = new TextField();
+        requestField.setId("request");
+        requestField.setPromptText("Request");
+        requestField.textProperty().bindBidirectional(model.requestTextProperty());
+        requestField.setOnAction(_ -> model.sendRequest());
+        HBox.setHgrow(requestField, Priority.ALWAYS);
         var sendButton =
-                Buttons.labelled(
+                Buttons.labelledButton(
                         Feather.SEND, "Send", "Send the request once (Enter)", model::sendRequest);
         sendButton.setId("ask");
         sendButton.getStyleClass().add(Styles.ACCENT);
-        var requestRow = new HBox(8, request, sendButton);
+        var requestRow = new HBox(8, requestField, sendButton);
         requestRow.setAlignment(Pos.CENTER_LEFT);
-        var responses = new ListView<String>();
-        responses.setId("answers");
-        responses.getStyleClass().addAll(Styles.DENSE, "answers");
-        responses.setPlaceholder(new Label("Responses appear here."));
-        model.responsesProperty().subscribe(lines -> responses.getItems().setAll(lines));
-        VBox.setVgrow(responses, Priority.ALWAYS);
+        var responseList = new ListView<String>();
+        responseList.setId("answers");
+        responseList.getStyleClass().addAll(Styles.DENSE, "answers");
+        responseList.setPlaceholder(new Label("Responses appear here."));
+        model.responseLogProperty().subscribe(lines -> responseList.getItems().setAll(lines));
+        VBox.setVgrow(responseList, Priority.ALWAYS);
         getChildren()
-                .addAll(header(), requestRow, loadControls(model), trafficLabel(model), responses);
+                .addAll(
+                        createHeader(),
+                        requestRow,
+                        createLoadControls(model),
+                        createTrafficLabel(model),
+                        responseList);
         disableProperty().bind(model.acceptsRequests().not());
     }
 
-    private static HBox header() {
-        var header = new HBox(Panes.heading("Clients"));
+    private static HBox createHeader() {
+        var header = new HBox(Panes.headingLabel("Clients"));
         header.setAlignment(Pos.CENTER_LEFT);
         return header;
     }
 
-    private static HBox loadControls(ClusterViewModel model) {
-        var count = new ComboBox<Integer>(FXCollections.observableList(CLIENT_COUNTS));
-        count.setId("clients-count");
-        count.setAccessibleText("Number of load-generating clients");
-        count.valueProperty().bindBidirectional(model.clientsProperty().asObject());
-        var row = new HBox(8, count, new Label("clients repeat this request"));
+    private static HBox createLoadControls(ClusterViewModel model) {
+        var clientCountBox =
+                new ComboBox<Integer>(FXCollections.observableList(CLIENT_COUNT_CHOICES));
+        clientCountBox.setId("clients-count");
+        clientCountBox.setAccessibleText("Number of load-generating clients");
+        clientCountBox.valueProperty().bindBidirectional(model.clientCountProperty().asObject());
+        var row = new HBox(8, clientCountBox, new Label("clients repeat this request"));
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }
 
-    private static Label trafficLabel(ClusterViewModel model) {
+    private static Label createTrafficLabel(ClusterViewModel model) {
         var trafficLabel = new Label();
         trafficLabel.setId("traffic");
         trafficLabel.getStyleClass().add("traffic");

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.workbench.cluster.ClusterViewModel.Phase;
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.theme.Palette;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
@@ -46,92 +46,99 @@ public final class ClusterView extends StackPane {
         this.model = model;
         getStyleClass().add("cluster-page");
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.SERVER,
                         "No cluster is running",
                         "Press F10 to run the model as local servers. You can then"
                                 + " stop a server, watch the others react, and explore from any"
                                 + " step.");
-        var servers = new SplitPane(new ServersView(model), new ClientsView(model));
-        servers.setOrientation(Orientation.VERTICAL);
-        servers.setDividerPositions(0.65);
-        servers.setMinWidth(300);
-        var steps = new StepsPane(model.steps(), palette, exploreCommand, openTrace);
-        steps.setMinWidth(360);
-        var split = new SplitPane(servers, steps);
-        var body = new StackPane(split, placeholder);
+        var serversPane = new SplitPane(new ServersView(model), new ClientsView(model));
+        serversPane.setOrientation(Orientation.VERTICAL);
+        serversPane.setDividerPositions(0.65);
+        serversPane.setMinWidth(300);
+        var stepsPane = new StepsPane(model.stepsViewModel(), palette, exploreCommand, openTrace);
+        stepsPane.setMinWidth(360);
+        var splitPane = new SplitPane(serversPane, stepsPane);
+        var body = new StackPane(splitPane, placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().add(new VBox(header(buttons), progressBar(), problemLabel(), body));
+        getChildren()
+                .add(
+                        new VBox(
+                                createHeader(buttons),
+                                createProgressRow(),
+                                createErrorLabel(),
+                                body));
         // Externally started servers cannot be controlled.
         model.serversProperty()
-                .subscribe(current -> {
-                    if (current.isEmpty()) {
-                        split.getItems().remove(servers);
-                    } else if (!split.getItems().contains(servers)) {
-                        split.getItems().addFirst(servers);
-                        split.setDividerPositions(0.38);
+                .subscribe(currentServers -> {
+                    if (currentServers.isEmpty()) {
+                        splitPane.getItems().remove(serversPane);
+                    } else if (!splitPane.getItems().contains(serversPane)) {
+                        splitPane.getItems().addFirst(serversPane);
+                        splitPane.setDividerPositions(0.38);
                     }
                 });
         model.phaseProperty()
                 .subscribe(phase -> {
-                    Panes.show(placeholder, phase == Phase.NONE || phase == Phase.STARTING);
-                    Panes.show(split, phase == Phase.RUNNING || phase == Phase.STOPPING);
+                    Panes.setShown(placeholder, phase == Phase.NONE || phase == Phase.STARTING);
+                    Panes.setShown(splitPane, phase == Phase.RUNNING || phase == Phase.STOPPING);
                 });
-        var poller = new Timeline(new KeyFrame(POLL_INTERVAL, _ -> model.poll()));
-        poller.setCycleCount(Animation.INDEFINITE);
+        var pollTimeline = new Timeline(new KeyFrame(POLL_INTERVAL, _ -> model.pollServers()));
+        pollTimeline.setCycleCount(Animation.INDEFINITE);
         // A running animation keeps JavaFX busy even when hidden.
-        Runnable playWhenNeeded =
+        Runnable updatePolling =
                 () -> {
                     if (isVisible() && model.phaseProperty().get() == Phase.RUNNING) {
-                        poller.play();
+                        pollTimeline.play();
                     } else {
-                        poller.stop();
+                        pollTimeline.stop();
                     }
                 };
-        visibleProperty().subscribe(playWhenNeeded);
-        model.phaseProperty().subscribe(playWhenNeeded);
-        playWhenNeeded.run();
+        visibleProperty().subscribe(updatePolling);
+        model.phaseProperty().subscribe(updatePolling);
+        updatePolling.run();
     }
 
-    private HBox header(Button... buttons) {
-        var title = Panes.heading("Cluster");
-        model.titleProperty()
-                .subscribe(
-                        name -> title.setText(name.isEmpty() ? "Cluster" : "Cluster of " + name));
-        var header = new HBox(title, Panes.spacer());
+    private HBox createHeader(Button... buttons) {
+        var titleLabel = Panes.headingLabel("Cluster");
+        model.modelNameProperty()
+                .subscribe(modelName ->
+                        titleLabel.setText(
+                                modelName.isEmpty() ? "Cluster" : "Cluster of " + modelName));
+        var header = new HBox(titleLabel, Panes.spacer());
         header.getChildren().addAll(buttons);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         return header;
     }
 
-    private HBox progressBar() {
+    private HBox createProgressRow() {
         var spinner = new ProgressIndicator();
         spinner.setMaxSize(16, 16);
         var progressLabel = new Label();
-        var line = new HBox(8, spinner, progressLabel);
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().add("claims-progress");
+        var progressRow = new HBox(8, spinner, progressLabel);
+        progressRow.setAlignment(Pos.CENTER_LEFT);
+        progressRow.getStyleClass().add("claims-progress");
         model.phaseProperty()
                 .subscribe(phase -> {
                     progressLabel.setText(
                             phase == Phase.STOPPING
                                     ? "Stopping the servers…"
                                     : "Generating, compiling and starting the servers…");
-                    Panes.show(line, phase == Phase.STARTING || phase == Phase.STOPPING);
+                    Panes.setShown(progressRow, phase == Phase.STARTING || phase == Phase.STOPPING);
                 });
-        return line;
+        return progressRow;
     }
 
-    private Label problemLabel() {
-        var problemLabel = new Label();
-        problemLabel.setId("cluster-problem");
-        problemLabel.setWrapText(true);
-        problemLabel.setMinHeight(USE_PREF_SIZE);
-        problemLabel.setMaxWidth(Double.MAX_VALUE);
-        problemLabel.getStyleClass().add("claims-remark");
-        problemLabel.textProperty().bind(model.problemProperty());
-        model.problemProperty().subscribe(text -> Panes.show(problemLabel, !text.isEmpty()));
-        return problemLabel;
+    private Label createErrorLabel() {
+        var errorLabel = new Label();
+        errorLabel.setId("cluster-problem");
+        errorLabel.setWrapText(true);
+        errorLabel.setMinHeight(USE_PREF_SIZE);
+        errorLabel.setMaxWidth(Double.MAX_VALUE);
+        errorLabel.getStyleClass().add("claims-remark");
+        errorLabel.textProperty().bind(model.startupErrorProperty());
+        model.startupErrorProperty().subscribe(text -> Panes.setShown(errorLabel, !text.isEmpty()));
+        return errorLabel;
     }
 }

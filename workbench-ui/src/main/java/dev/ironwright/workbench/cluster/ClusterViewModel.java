@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.cluster;
 
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.ServerCluster;
-import dev.ironwright.workbench.services.ServerCluster.Server;
-import dev.ironwright.workbench.services.ServerCluster.Traffic;
+import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
+import dev.ironwright.workbench.services.ServerCluster.TrafficStatistics;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.Bindings;
@@ -27,20 +27,20 @@ public final class ClusterViewModel {
 
     private static final int MAX_RESPONSES = 200;
 
-    private final ServerCluster.Starter starter;
+    private final ServerCluster.ClusterStarter clusterStarter;
     private final Threads threads;
-    private final StepsViewModel steps;
+    private final StepsViewModel stepsViewModel;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.NONE);
-    private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper title = new ReadOnlyStringWrapper("");
-    private final ReadOnlyObjectWrapper<List<Server>> servers =
+    private final ReadOnlyStringWrapper startupError = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper modelName = new ReadOnlyStringWrapper("");
+    private final ReadOnlyObjectWrapper<List<ServerStatus>> servers =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Traffic> traffic =
-            new ReadOnlyObjectWrapper<>(new Traffic(0, 0, 0));
-    private final ReadOnlyObjectWrapper<List<String>> responses =
+    private final ReadOnlyObjectWrapper<TrafficStatistics> traffic =
+            new ReadOnlyObjectWrapper<>(new TrafficStatistics(0, 0, 0));
+    private final ReadOnlyObjectWrapper<List<String>> responseLog =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final StringProperty request = new SimpleStringProperty("increment");
-    private final IntegerProperty clients = new SimpleIntegerProperty();
+    private final StringProperty requestText = new SimpleStringProperty("increment");
+    private final IntegerProperty clientCount = new SimpleIntegerProperty();
     private Optional<ServerCluster> cluster = Optional.empty();
     private boolean pollInProgress;
 
@@ -52,11 +52,11 @@ public final class ClusterViewModel {
         STOPPING
     }
 
-    public ClusterViewModel(ServerCluster.Starter starter, Threads threads) {
-        this.starter = starter;
+    public ClusterViewModel(ServerCluster.ClusterStarter clusterStarter, Threads threads) {
+        this.clusterStarter = clusterStarter;
         this.threads = threads;
-        steps = new StepsViewModel(threads);
-        clients.subscribe(this::setLoad);
+        stepsViewModel = new StepsViewModel(threads);
+        clientCount.subscribe(this::setLoad);
     }
 
     public ReadOnlyObjectProperty<Phase> phaseProperty() {
@@ -64,47 +64,47 @@ public final class ClusterViewModel {
     }
 
     /// Why the cluster failed to start, or an empty string.
-    public ReadOnlyStringProperty problemProperty() {
-        return problem.getReadOnlyProperty();
+    public ReadOnlyStringProperty startupErrorProperty() {
+        return startupError.getReadOnlyProperty();
     }
 
     /// The model whose servers run.
-    public ReadOnlyStringProperty titleProperty() {
-        return title.getReadOnlyProperty();
+    public ReadOnlyStringProperty modelNameProperty() {
+        return modelName.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<List<Server>> serversProperty() {
+    public ReadOnlyObjectProperty<List<ServerStatus>> serversProperty() {
         return servers.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<Traffic> trafficProperty() {
+    public ReadOnlyObjectProperty<TrafficStatistics> trafficProperty() {
         return traffic.getReadOnlyProperty();
     }
 
     /// The requests that the user sent, with their responses, newest first.
-    public ReadOnlyObjectProperty<List<String>> responsesProperty() {
-        return responses.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<String>> responseLogProperty() {
+        return responseLog.getReadOnlyProperty();
     }
 
-    public StringProperty requestProperty() {
-        return request;
+    public StringProperty requestTextProperty() {
+        return requestText;
     }
 
     /// The number of clients that generate continuous load.
-    public IntegerProperty clientsProperty() {
-        return clients;
+    public IntegerProperty clientCountProperty() {
+        return clientCount;
     }
 
-    public StepsViewModel steps() {
-        return steps;
+    public StepsViewModel stepsViewModel() {
+        return stepsViewModel;
     }
 
     /// True while nothing runs, so that a cluster can be started.
-    public BooleanBinding startable() {
+    public BooleanBinding canStart() {
         return phase.isEqualTo(Phase.NONE);
     }
 
-    public BooleanBinding running() {
+    public BooleanBinding isRunning() {
         return phase.isEqualTo(Phase.RUNNING);
     }
 
@@ -115,29 +115,40 @@ public final class ClusterViewModel {
     }
 
     /// Starts the servers of a model.
-    public void start(Subject subject) {
-        open(subject, () -> starter.start(subject.model(), subject.instance()));
+    public void start(ConfiguredModel configuredModel) {
+        openCluster(
+                configuredModel,
+                () ->
+                        clusterStarter.start(
+                                configuredModel.loadedModel(), configuredModel.instance()));
     }
 
     /// Checks externally started servers against the model, using their step logs in a folder.
-    public void follow(Subject subject, Path folder) {
-        open(subject, () -> starter.follow(subject.model(), subject.instance(), folder));
+    public void followStepLogs(ConfiguredModel configuredModel, Path stepLogFolder) {
+        openCluster(
+                configuredModel,
+                () ->
+                        clusterStarter.followStepLogs(
+                                configuredModel.loadedModel(),
+                                configuredModel.instance(),
+                                stepLogFolder));
     }
 
-    private void open(Subject subject, Threads.Task<ServerCluster> connect) {
+    private void openCluster(
+            ConfiguredModel configuredModel, Threads.Task<ServerCluster> connectTask) {
         if (phase.get() != Phase.NONE) {
             return;
         }
-        problem.set("");
-        responses.set(List.of());
-        title.set(subject.modelNameOrPath());
-        steps.reset(subject);
+        startupError.set("");
+        responseLog.set(List.of());
+        modelName.set(configuredModel.modelNameOrPath());
+        stepsViewModel.reset(configuredModel);
         phase.set(Phase.STARTING);
         threads.submit(
-                connect,
+                connectTask,
                 this::onStarted,
-                thrown -> {
-                    problem.set(String.valueOf(thrown.getMessage()));
+                failure -> {
+                    startupError.set(String.valueOf(failure.getMessage()));
                     phase.set(Phase.NONE);
                 });
     }
@@ -149,7 +160,7 @@ public final class ClusterViewModel {
             return;
         }
         phase.set(Phase.RUNNING);
-        poll();
+        pollServers();
     }
 
     /// Stops all servers in the background.
@@ -158,11 +169,11 @@ public final class ClusterViewModel {
             return;
         }
         phase.set(Phase.STOPPING);
-        cluster.ifPresent(it ->
+        cluster.ifPresent(activeCluster ->
                 threads.submit(
                         () -> {
-                            it.close();
-                            return it;
+                            activeCluster.close();
+                            return activeCluster;
                         },
                         _ -> onStopped()));
     }
@@ -170,8 +181,8 @@ public final class ClusterViewModel {
     private void onStopped() {
         cluster = Optional.empty();
         servers.set(List.of());
-        traffic.set(new Traffic(0, 0, 0));
-        clients.set(0);
+        traffic.set(new TrafficStatistics(0, 0, 0));
+        clientCount.set(0);
         phase.set(Phase.NONE);
     }
 
@@ -182,21 +193,24 @@ public final class ClusterViewModel {
     }
 
     /// Polls the servers, unless a poll is already in progress.
-    public void poll() {
+    public void pollServers() {
         if (pollInProgress || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
             return;
         }
         pollInProgress = true;
         var polledCluster = cluster.orElseThrow();
         threads.submit(
-                polledCluster::conformance,
+                polledCluster::conformanceProgress,
                 conformance ->
                         conformance
                                 .filter(_ -> cluster.filter(polledCluster::equals).isPresent())
-                                .ifPresent(steps::show),
-                steps::fail);
+                                .ifPresent(stepsViewModel::showProgress),
+                stepsViewModel::showError);
         threads.submit(
-                () -> new ClusterStatus(polledCluster.servers(), polledCluster.traffic()),
+                () ->
+                        new ClusterStatus(
+                                polledCluster.serverStatuses(),
+                                polledCluster.trafficSinceLastCall()),
                 status -> {
                     pollInProgress = false;
                     if (phase.get() == Phase.RUNNING) {
@@ -204,62 +218,66 @@ public final class ClusterViewModel {
                         traffic.set(status.traffic());
                     }
                 },
-                thrown -> {
+                failure -> {
                     pollInProgress = false;
-                    threads.failed().accept(thrown);
+                    threads.failureHandler().accept(failure);
                 });
     }
 
-    private record ClusterStatus(List<Server> servers, Traffic traffic) {}
+    private record ClusterStatus(List<ServerStatus> servers, TrafficStatistics traffic) {}
 
     /// Stops a server that runs, and starts one that does not.
-    public void toggle(Server server) {
-        cluster.ifPresent(it ->
+    public void toggleServer(ServerStatus server) {
+        cluster.ifPresent(activeCluster ->
                 threads.submit(
                         () -> {
-                            if (server.running()) {
-                                it.stop(server.name());
+                            if (server.isRunning()) {
+                                activeCluster.killServer(server.name());
                             } else {
-                                it.start(server.name());
+                                activeCluster.restartServer(server.name());
                             }
                             return server;
                         },
-                        _ -> poll()));
+                        _ -> pollServers()));
     }
 
     /// Sends the request once.
     public void sendRequest() {
-        var text = request.get();
+        var requestLine = requestText.get();
         long startNanos = System.nanoTime();
         cluster.filter(ServerCluster::servesClients)
-                .ifPresent(it ->
+                .ifPresent(activeCluster ->
                         threads.submit(
-                                () -> it.send(text).get(),
-                                response -> logResponse(text, response, startNanos),
-                                thrown ->
+                                () -> activeCluster.sendRequest(requestLine).get(),
+                                response -> logResponse(requestLine, response, startNanos),
+                                failure ->
                                         logResponse(
-                                                text,
-                                                "request failed: " + thrown.getMessage(),
+                                                requestLine,
+                                                "request failed: " + failure.getMessage(),
                                                 startNanos)));
     }
 
-    private void logResponse(String text, String response, long startNanos) {
+    private void logResponse(String requestLine, String response, long startNanos) {
         var lines =
                 new ArrayList<>(
-                        List.of(formatResponse(text, response, System.nanoTime() - startNanos)));
-        responses.get().stream().limit(MAX_RESPONSES).forEach(lines::add);
-        responses.set(List.copyOf(lines));
+                        List.of(
+                                formatResponse(
+                                        requestLine, response, System.nanoTime() - startNanos)));
+        responseLog.get().stream().limit(MAX_RESPONSES).forEach(lines::add);
+        responseLog.set(List.copyOf(lines));
     }
 
-    private static String formatResponse(String text, String response, long nanos) {
-        return "%s → %s   %.2f ms".formatted(text, response, nanos / 1e6);
+    private static String formatResponse(String requestLine, String response, long latencyNanos) {
+        return "%s → %s   %.2f ms".formatted(requestLine, response, latencyNanos / 1e6);
     }
 
-    private void setLoad(Number clientCount) {
-        var text = request.get();
+    private void setLoad(Number newClientCount) {
+        var requestLine = requestText.get();
         cluster.filter(ServerCluster::servesClients)
-                .ifPresent(it ->
-                        threads.background()
-                                .execute(() -> it.setLoad(clientCount.intValue(), text)));
+                .ifPresent(activeCluster ->
+                        threads.backgroundExecutor()
+                                .execute(() ->
+                                        activeCluster.setLoad(
+                                                newClientCount.intValue(), requestLine)));
     }
 }

@@ -4,7 +4,7 @@ import atlantafx.base.theme.Styles;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.services.ServerCluster.Server;
+import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.geometry.Pos;
@@ -24,54 +24,59 @@ import java.util.function.Consumer;
 final class ServerRow extends HBox {
 
     private final FontIcon statusIcon = Icons.of(Feather.CIRCLE);
-    private final Label memory = new Label();
-    private final ToggleButton name;
-    private final Button toggle;
-    private Server server;
+    private final Label memoryLabel = new Label();
+    private final ToggleButton nameButton;
+    private final Button startStopButton;
+    private ServerStatus server;
 
-    ServerRow(Server server, ToggleGroup selection, Consumer<Server> onToggle) {
+    ServerRow(
+            ServerStatus server, ToggleGroup selectionGroup, Consumer<ServerStatus> onStartOrStop) {
         this.server = server;
-        name = new ToggleButton(server.name(), statusIcon);
-        name.setId("show-" + server.name());
-        name.setMnemonicParsing(false);
-        name.setTooltip(Buttons.tooltip("Show this server's state"));
-        name.setToggleGroup(selection);
-        name.setUserData(server.name());
-        name.getStyleClass().addAll(Styles.FLAT, "server-name");
-        toggle = Buttons.labelled(Feather.SQUARE, "Stop", "Kill or restart this server", () -> {});
-        toggle.setId("toggle-" + server.name());
-        toggle.setOnAction(_ -> {
-            toggle.setDisable(true);
-            onToggle.accept(this.server);
+        nameButton = new ToggleButton(server.name(), statusIcon);
+        nameButton.setId("show-" + server.name());
+        nameButton.setMnemonicParsing(false);
+        nameButton.setTooltip(Buttons.createTooltip("Show this server's state"));
+        nameButton.setToggleGroup(selectionGroup);
+        nameButton.setUserData(server.name());
+        nameButton.getStyleClass().addAll(Styles.FLAT, "server-name");
+        startStopButton =
+                Buttons.labelledButton(
+                        Feather.SQUARE, "Stop", "Kill or restart this server", () -> {});
+        startStopButton.setId("toggle-" + server.name());
+        startStopButton.setOnAction(_ -> {
+            startStopButton.setDisable(true);
+            onStartOrStop.accept(this.server);
         });
-        memory.getStyleClass().add("badge-quiet");
+        memoryLabel.getStyleClass().add("badge-quiet");
         setAlignment(Pos.CENTER_LEFT);
         getStyleClass().add("server-row");
-        getChildren().addAll(name, memory, Panes.spacer(), toggle);
-        show(server);
+        getChildren().addAll(nameButton, memoryLabel, Panes.spacer(), startStopButton);
+        showStatus(server);
     }
 
     /// Brings the row up to date.
-    void show(Server newStatus) {
-        if (newStatus.running() != server.running()) {
-            toggle.setDisable(false);
+    void showStatus(ServerStatus newStatus) {
+        if (newStatus.isRunning() != server.isRunning()) {
+            startStopButton.setDisable(false);
         }
         server = newStatus;
         statusIcon
                 .getStyleClass()
-                .setAll("ikonli-font-icon", newStatus.running() ? "icon-good" : "icon-bad");
-        boolean isStarting = newStatus.running() && !newStatus.responsive();
-        memory.setText(
-                !newStatus.running()
+                .setAll("ikonli-font-icon", newStatus.isRunning() ? "icon-good" : "icon-bad");
+        boolean isStarting = newStatus.isRunning() && !newStatus.isResponsive();
+        memoryLabel.setText(
+                !newStatus.isRunning()
                         ? "stopped"
                         : isStarting
                                 ? "starting"
-                                : newStatus.megabytes() == 0 ? "" : newStatus.megabytes() + " MB");
-        name.setAccessibleText(
-                newStatus.name() + ", " + (newStatus.running() ? "running" : "stopped"));
-        toggle.setText(newStatus.running() ? "Stop" : "Start");
-        toggle.setAccessibleText(toggle.getText() + " " + newStatus.name());
-        ((FontIcon) toggle.getGraphic())
-                .setIconCode(newStatus.running() ? Feather.SQUARE : Feather.PLAY);
+                                : newStatus.residentMegabytes() == 0
+                                        ? ""
+                                        : newStatus.residentMegabytes() + " MB");
+        nameButton.setAccessibleText(
+                newStatus.name() + ", " + (newStatus.isRunning() ? "running" : "stopped"));
+        startStopButton.setText(newStatus.isRunning() ? "Stop" : "Start");
+        startStopButton.setAccessibleText(startStopButton.getText() + " " + newStatus.name());
+        ((FontIcon) startStopButton.getGraphic())
+                .setIconCode(newStatus.isRunning() ? Feather.SQUARE : Feather.PLAY);
     }
 }

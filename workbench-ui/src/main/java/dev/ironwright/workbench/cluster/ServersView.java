@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.services.ServerCluster.Server;
+import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.trace.detail.StateView;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -17,68 +17,78 @@ import java.util.Map;
 /// Lists the cluster's servers and shows the selected server's state at the selected step.
 final class ServersView extends VBox {
 
-    private final ClusterViewModel model;
-    private final VBox rows = new VBox();
-    private final ReadOnlyStringWrapper name = new ReadOnlyStringWrapper("");
-    private final Label lastOutput = new Label();
-    private final ToggleGroup selection = new ToggleGroup();
+    private final ClusterViewModel viewModel;
+    private final VBox serverRows = new VBox();
+    private final ReadOnlyStringWrapper selectedServerName = new ReadOnlyStringWrapper("");
+    private final Label lastOutputLabel = new Label();
+    private final ToggleGroup selectionGroup = new ToggleGroup();
     private final Map<String, ServerRow> rowsByName = new LinkedHashMap<>();
 
-    ServersView(ClusterViewModel model) {
-        this.model = model;
-        rows.getStyleClass().add("server-rows");
-        lastOutput.setId("last-words");
-        lastOutput.setWrapText(true);
-        lastOutput.setMinHeight(USE_PREF_SIZE);
-        lastOutput.getStyleClass().add("claims-remark");
-        var state = new StateView(model.steps().path(), name);
-        VBox.setVgrow(state, Priority.ALWAYS);
-        getChildren().addAll(rows, lastOutput, state);
-        model.serversProperty().subscribe(this::show);
-        model.steps().path().selectedProperty().subscribe(this::selectActingServer);
-        selection
+    ServersView(ClusterViewModel viewModel) {
+        this.viewModel = viewModel;
+        serverRows.getStyleClass().add("server-rows");
+        lastOutputLabel.setId("last-words");
+        lastOutputLabel.setWrapText(true);
+        lastOutputLabel.setMinHeight(USE_PREF_SIZE);
+        lastOutputLabel.getStyleClass().add("claims-remark");
+        var stateView =
+                new StateView(viewModel.stepsViewModel().traceViewModel(), selectedServerName);
+        VBox.setVgrow(stateView, Priority.ALWAYS);
+        getChildren().addAll(serverRows, lastOutputLabel, stateView);
+        viewModel.serversProperty().subscribe(this::showServers);
+        viewModel
+                .stepsViewModel()
+                .traceViewModel()
+                .selectedStateIndexProperty()
+                .subscribe(this::selectActingServer);
+        selectionGroup
                 .selectedToggleProperty()
-                .subscribe((before, selected) -> {
+                .subscribe((previousToggle, selectedToggle) -> {
                     // One server is always selected.
-                    if (selected == null && before != null) {
-                        before.setSelected(true);
+                    if (selectedToggle == null && previousToggle != null) {
+                        previousToggle.setSelected(true);
                     }
-                    show(model.serversProperty().get());
+                    showServers(viewModel.serversProperty().get());
                 });
     }
 
     /// Selects the server that executed the given step. Does nothing while the sequence
     /// diagram is following the running cluster.
-    private void selectActingServer(Number step) {
-        var steps = model.steps().path().stepsProperty().get();
-        if (!model.steps().liveProperty().get() && step.intValue() < steps.size()) {
-            var host = steps.get(step.intValue()).host();
-            selection.getToggles().stream()
-                    .filter(toggle -> host.equals(toggle.getUserData()))
-                    .forEach(selection::selectToggle);
+    private void selectActingServer(Number stepIndex) {
+        var steps = viewModel.stepsViewModel().traceViewModel().stepRowsProperty().get();
+        if (!viewModel.stepsViewModel().liveUpdatesProperty().get()
+                && stepIndex.intValue() < steps.size()) {
+            var hostName = steps.get(stepIndex.intValue()).hostName();
+            selectionGroup.getToggles().stream()
+                    .filter(toggle -> hostName.equals(toggle.getUserData()))
+                    .forEach(selectionGroup::selectToggle);
         }
     }
 
-    private void show(List<Server> servers) {
-        var names = servers.stream().map(Server::name).toList();
-        if (!names.equals(List.copyOf(rowsByName.keySet()))) {
+    private void showServers(List<ServerStatus> servers) {
+        var serverNames = servers.stream().map(ServerStatus::name).toList();
+        if (!serverNames.equals(List.copyOf(rowsByName.keySet()))) {
             rowsByName.clear();
-            selection.getToggles().clear();
-            servers.forEach(each ->
-                    rowsByName.put(each.name(), new ServerRow(each, selection, model::toggle)));
-            rows.getChildren().setAll(rowsByName.values());
-            selection.getToggles().stream().findFirst().ifPresent(selection::selectToggle);
+            selectionGroup.getToggles().clear();
+            servers.forEach(server ->
+                    rowsByName.put(
+                            server.name(),
+                            new ServerRow(server, selectionGroup, viewModel::toggleServer)));
+            serverRows.getChildren().setAll(rowsByName.values());
+            selectionGroup.getToggles().stream()
+                    .findFirst()
+                    .ifPresent(selectionGroup::selectToggle);
         }
-        for (var each : servers) {
-            var row = rowsByName.get(each.name());
+        for (var server : servers) {
+            var row = rowsByName.get(server.name());
             if (row != null) {
-                row.show(each);
+                row.showStatus(server);
             }
-            var toggle = selection.getSelectedToggle();
-            if (toggle != null && each.name().equals(toggle.getUserData())) {
-                name.set(each.name());
-                lastOutput.setText(each.running() ? "" : each.lastOutput());
-                Panes.show(lastOutput, !lastOutput.getText().isEmpty());
+            var toggle = selectionGroup.getSelectedToggle();
+            if (toggle != null && server.name().equals(toggle.getUserData())) {
+                selectedServerName.set(server.name());
+                lastOutputLabel.setText(server.isRunning() ? "" : server.lastOutput());
+                Panes.setShown(lastOutputLabel, !lastOutputLabel.getText().isEmpty());
             }
         }
     }

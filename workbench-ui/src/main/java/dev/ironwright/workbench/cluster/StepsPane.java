@@ -5,9 +5,9 @@ import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.PathViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
-import dev.ironwright.workbench.trace.sequence.SequenceView;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.collections.SetChangeListener;
@@ -32,48 +32,50 @@ import java.util.function.Consumer;
 /// A live sequence diagram of a cluster's steps, with their conformance verdict.
 final class StepsPane extends VBox {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+    private static final DateTimeFormatter TIME_FORMAT =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
-    private final StepsViewModel model;
-    private final PathViewModel path;
+    private final StepsViewModel viewModel;
+    private final ControlledTraceViewModel traceViewModel;
 
     /// @param exploreCommand starts a manual exploration at the selected step
-    /// @param openTrace opens a trace
+    /// @param onOpenTrace opens a trace
     StepsPane(
-            StepsViewModel model,
+            StepsViewModel viewModel,
             ObservableValue<Palette> palette,
             Command exploreCommand,
-            Consumer<DisplayedTrace> openTrace) {
-        this.model = model;
-        path = model.path();
+            Consumer<DisplayedTrace> onOpenTrace) {
+        this.viewModel = viewModel;
+        traceViewModel = viewModel.traceViewModel();
         getStyleClass().add("cluster-steps");
-        var diagram = new SequenceView(path, palette);
+        var diagram = new SequenceDiagramView(traceViewModel, palette);
         diagram.setId("cluster-sequence");
         diagram.setFocusTraversable(true);
         diagram.addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
         VBox.setVgrow(diagram, Priority.ALWAYS);
         getChildren()
                 .addAll(
-                        header(diagram, exploreCommand),
-                        verdictBar(openTrace),
+                        createHeader(diagram, exploreCommand),
+                        createVerdictBar(onOpenTrace),
                         diagram,
-                        selectedStepPane(diagram));
+                        createSelectedStepPane(diagram));
     }
 
-    private HBox header(SequenceView diagram, Command exploreCommand) {
+    private HBox createHeader(SequenceDiagramView diagram, Command exploreCommand) {
         var liveToggle = new ToggleButton("Live", Icons.of(Feather.RADIO));
         liveToggle.setId("live");
-        liveToggle.setTooltip(Buttons.tooltip("Follow new steps or freeze the diagram (Space)"));
-        liveToggle.selectedProperty().bindBidirectional(model.liveProperty());
-        var exploreButton = exploreCommand.button();
+        liveToggle.setTooltip(
+                Buttons.createTooltip("Follow new steps or freeze the diagram (Space)"));
+        liveToggle.selectedProperty().bindBidirectional(viewModel.liveUpdatesProperty());
+        var exploreButton = exploreCommand.createButton();
         exploreButton.setId("explore-moment");
         var header =
                 new HBox(
-                        Panes.heading("Steps"),
+                        Panes.headingLabel("Steps"),
                         Panes.spacer(),
-                        actionsMenu(),
+                        createActionsMenu(),
                         liveToggle,
-                        diagram.buttons(),
+                        diagram.createToolButtons(),
                         exploreButton);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
@@ -81,124 +83,128 @@ final class StepsPane extends VBox {
     }
 
     /// Creates the menu that hides the steps of frequent actions, such as heartbeats.
-    private MenuButton actionsMenu() {
+    private MenuButton createActionsMenu() {
         var menu = new MenuButton("Actions");
         menu.setId("shown-actions");
-        menu.setTooltip(Buttons.tooltip("Select the actions to show"));
-        Runnable update =
+        menu.setTooltip(Buttons.createTooltip("Select the actions to show"));
+        Runnable refreshView =
                 () ->
                         menu.getItems()
                                 .setAll(
-                                        model.actionsProperty().get().stream()
-                                                .map(this::item)
+                                        viewModel.actionNamesProperty().get().stream()
+                                                .map(this::createActionItem)
                                                 .toList());
-        model.actionsProperty().subscribe(update);
-        model.hidden().addListener((SetChangeListener<String>) _ -> update.run());
-        update.run();
+        viewModel.actionNamesProperty().subscribe(refreshView);
+        viewModel.hiddenActions().addListener((SetChangeListener<String>) _ -> refreshView.run());
+        refreshView.run();
         return menu;
     }
 
-    private CheckMenuItem item(String action) {
-        var item = new CheckMenuItem(action);
-        item.setMnemonicParsing(false);
-        item.setSelected(!model.hidden().contains(action));
-        item.setOnAction(_ -> {
-            if (item.isSelected()) {
-                model.hidden().remove(action);
+    private CheckMenuItem createActionItem(String actionName) {
+        var menuItem = new CheckMenuItem(actionName);
+        menuItem.setMnemonicParsing(false);
+        menuItem.setSelected(!viewModel.hiddenActions().contains(actionName));
+        menuItem.setOnAction(_ -> {
+            if (menuItem.isSelected()) {
+                viewModel.hiddenActions().remove(actionName);
             } else {
-                model.hidden().add(action);
+                viewModel.hiddenActions().add(actionName);
             }
         });
-        return item;
+        return menuItem;
     }
 
-    private HBox verdictBar(Consumer<DisplayedTrace> openTrace) {
+    private HBox createVerdictBar(Consumer<DisplayedTrace> onOpenTrace) {
         var verdictLabel = new Label();
         verdictLabel.setId("cluster-verdict");
         verdictLabel.setWrapText(true);
         verdictLabel.setMinHeight(USE_PREF_SIZE);
         HBox.setHgrow(verdictLabel, Priority.ALWAYS);
         var openTraceLink =
-                Buttons.link(
+                Buttons.linkButton(
                         "Open the trace",
-                        () -> model.counterexampleProperty().get().ifPresent(openTrace));
+                        () -> viewModel.counterexampleProperty().get().ifPresent(onOpenTrace));
         openTraceLink.setId("open-difference");
-        var line = new HBox(8, verdictLabel, openTraceLink);
-        line.setAlignment(Pos.CENTER_LEFT);
-        Runnable update =
+        var row = new HBox(8, verdictLabel, openTraceLink);
+        row.setAlignment(Pos.CENTER_LEFT);
+        Runnable refreshView =
                 () -> {
-                    var counterexample = model.counterexampleProperty().get();
-                    var problem = model.problemProperty().get();
+                    var counterexample = viewModel.counterexampleProperty().get();
+                    var errorMessage = viewModel.errorMessageProperty().get();
                     verdictLabel.setText(
-                            problem.isEmpty()
-                                    ? StepSummary.of(model.conformanceProperty().get())
-                                    : problem);
-                    boolean hasFailed = counterexample.isPresent() || !problem.isEmpty();
-                    line.getStyleClass()
+                            errorMessage.isEmpty()
+                                    ? ConformanceSummary.describe(
+                                            viewModel.conformanceProperty().get())
+                                    : errorMessage);
+                    boolean hasFailed = counterexample.isPresent() || !errorMessage.isEmpty();
+                    row.getStyleClass()
                             .setAll("cluster-verdict", hasFailed ? "cluster-bad" : "cluster-good");
-                    Panes.show(openTraceLink, counterexample.isPresent());
+                    Panes.setShown(openTraceLink, counterexample.isPresent());
                 };
-        model.conformanceProperty().subscribe(update);
-        model.counterexampleProperty().subscribe(update);
-        model.problemProperty().subscribe(update);
-        update.run();
-        return line;
+        viewModel.conformanceProperty().subscribe(refreshView);
+        viewModel.counterexampleProperty().subscribe(refreshView);
+        viewModel.errorMessageProperty().subscribe(refreshView);
+        refreshView.run();
+        return row;
     }
 
     /// Creates the pane that describes the selected step. Its text is also the diagram's
     /// description for screen readers.
-    private Node selectedStepPane(SequenceView diagram) {
-        var title = new Label();
-        title.setId("moment");
-        title.getStyleClass().add("moment-title");
-        var detail = new Label();
-        detail.getStyleClass().add("step-detail");
-        var hideActionLink = Buttons.link("Hide this action", model::hideSelected);
+    private Node createSelectedStepPane(SequenceDiagramView diagram) {
+        var titleLabel = new Label();
+        titleLabel.setId("moment");
+        titleLabel.getStyleClass().add("moment-title");
+        var detailLabel = new Label();
+        detailLabel.getStyleClass().add("step-detail");
+        var hideActionLink = Buttons.linkButton("Hide this action", viewModel::hideSelectedAction);
         hideActionLink.setId("hide-action");
-        var line = new HBox(8, title, Panes.spacer(), hideActionLink);
-        line.setAlignment(Pos.CENTER_LEFT);
-        Runnable update =
+        var row = new HBox(8, titleLabel, Panes.spacer(), hideActionLink);
+        row.setAlignment(Pos.CENTER_LEFT);
+        Runnable refreshView =
                 () -> {
-                    var steps = path.stepsProperty().get();
-                    int selected = path.selectedProperty().get();
-                    hideActionLink.setDisable(selected == 0);
-                    if (selected < steps.size()) {
-                        var step = steps.get(selected);
-                        title.setText(
-                                (formattedTime() + "  " + step.host() + "  " + step.title())
+                    var steps = traceViewModel.stepRowsProperty().get();
+                    int selectedIndex = traceViewModel.selectedStateIndexProperty().get();
+                    hideActionLink.setDisable(selectedIndex == 0);
+                    if (selectedIndex < steps.size()) {
+                        var step = steps.get(selectedIndex);
+                        titleLabel.setText(
+                                (formattedTime() + "  " + step.hostName() + "  " + step.title())
                                         .strip());
-                        detail.setText(step.detail());
-                        diagram.setAccessibleText(title.getText() + "\n" + step.detail());
+                        detailLabel.setText(step.messageDetail());
+                        diagram.setAccessibleText(
+                                titleLabel.getText() + "\n" + step.messageDetail());
                     }
                 };
-        path.selectedProperty().subscribe(update);
-        path.stepsProperty().subscribe(update);
-        update.run();
-        var selectedStepPane = new VBox(2, line, detail);
+        traceViewModel.selectedStateIndexProperty().subscribe(refreshView);
+        traceViewModel.stepRowsProperty().subscribe(refreshView);
+        refreshView.run();
+        var selectedStepPane = new VBox(2, row, detailLabel);
         selectedStepPane.getStyleClass().add("moment");
         return selectedStepPane;
     }
 
     private String formattedTime() {
-        var millis = model.time();
-        return millis.isEmpty()
+        var epochMillis = viewModel.selectedStepMillis();
+        return epochMillis.isEmpty()
                 ? ""
-                : TIME.format(
-                        Instant.ofEpochMilli(millis.getAsLong()).atZone(ZoneId.systemDefault()));
+                : TIME_FORMAT.format(
+                        Instant.ofEpochMilli(epochMillis.getAsLong())
+                                .atZone(ZoneId.systemDefault()));
     }
 
     private void onKeyPressed(KeyEvent event) {
         if (event.isControlDown() || event.isAltDown() || event.isMetaDown()) {
             return;
         }
-        int selected = path.selectedProperty().get();
-        int last = path.stepsProperty().get().size() - 1;
+        int selectedIndex = traceViewModel.selectedStateIndexProperty().get();
+        int lastStepIndex = traceViewModel.stepRowsProperty().get().size() - 1;
         switch (event.getCode()) {
-            case UP, LEFT -> path.select(selected - 1);
-            case DOWN, RIGHT -> path.select(selected + 1);
-            case HOME -> path.select(0);
-            case END -> path.select(last);
-            case SPACE -> model.liveProperty().set(!model.liveProperty().get());
+            case UP, LEFT -> traceViewModel.selectState(selectedIndex - 1);
+            case DOWN, RIGHT -> traceViewModel.selectState(selectedIndex + 1);
+            case HOME -> traceViewModel.selectState(0);
+            case END -> traceViewModel.selectState(lastStepIndex);
+            case SPACE ->
+                    viewModel.liveUpdatesProperty().set(!viewModel.liveUpdatesProperty().get());
             default -> {
                 return;
             }

@@ -5,14 +5,14 @@ import com.google.common.collect.ImmutableSortedSet;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.conform.RecentSteps;
-import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.ConformanceProgress;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Content;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.BooleanProperty;
@@ -38,114 +38,131 @@ import java.util.stream.IntStream;
 public final class StepsViewModel {
 
     /// The maximum number of steps in a trace that is opened or explored.
-    private static final int TRACE_LENGTH = 30;
+    private static final int MAX_TRACE_LENGTH = 30;
 
     private final Threads threads;
-    private final PathViewModel path = new PathViewModel(this::select);
-    private final BooleanProperty liveUpdates = new SimpleBooleanProperty(true);
-    private final ObservableSet<String> hidden = FXCollections.observableSet(new TreeSet<>());
-    private final ReadOnlyObjectWrapper<Set<String>> actions =
+    private final ControlledTraceViewModel traceViewModel =
+            new ControlledTraceViewModel(this::selectRow);
+    private final BooleanProperty liveUpdatesEnabled = new SimpleBooleanProperty(true);
+    private final ObservableSet<String> hiddenActions =
+            FXCollections.observableSet(new TreeSet<>());
+    private final ReadOnlyObjectWrapper<Set<String>> actionNames =
             new ReadOnlyObjectWrapper<>(Set.of());
     private final ReadOnlyObjectWrapper<Optional<ConformanceProgress>> conformance =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> counterexample =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper hasSteps = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private Optional<Subject> subject = Optional.empty();
-    private Optional<Frame> currentFrame = Optional.empty();
+    private final ReadOnlyStringWrapper errorMessage = new ReadOnlyStringWrapper("");
+    private Optional<ConfiguredModel> configuredModel = Optional.empty();
+    private Optional<DiagramFrame> currentFrame = Optional.empty();
 
     /// The snapshot that was drawn last, or is being drawn.
     private Optional<ConformanceProgress> latestProgress = Optional.empty();
 
-    private final BackgroundJob<Void> job;
+    private final BackgroundJob<Void> redrawJob;
     private boolean redrawInProgress;
 
     /// The display data for the recent steps, after filtering by action.
     ///
-    /// @param numbers the numbers of the visible steps
-    /// @param selectedRow the 1-based position of the selected step in `numbers`
-    private record Frame(
-            RecentSteps recent,
-            List<Integer> numbers,
+    /// @param visibleStepNumbers the numbers of the visible steps
+    /// @param selectedRow the 1-based position of the selected step in `visibleStepNumbers`
+    private record DiagramFrame(
+            RecentSteps recentSteps,
+            List<Integer> visibleStepNumbers,
             int selectedRow,
-            Set<String> actions,
-            Content content) {
+            Set<String> actionNames,
+            TraceContent diagramContent) {
 
-        static Frame of(RecentSteps recent, Set<String> hidden, int selected) {
-            var allNumbers = IntStream.rangeClosed(1, recent.size()).boxed().toList();
-            var numbers =
-                    allNumbers.stream()
-                            .filter(it -> !hidden.contains(actionName(recent, it)))
+        static DiagramFrame of(
+                RecentSteps recentSteps, Set<String> hiddenActions, int selectedStepNumber) {
+            var allStepNumbers = IntStream.rangeClosed(1, recentSteps.size()).boxed().toList();
+            var visibleStepNumbers =
+                    allStepNumbers.stream()
+                            .filter(it -> !hiddenActions.contains(actionName(recentSteps, it)))
                             .toList();
-            int selectedRow = (int) numbers.stream().filter(number -> number <= selected).count();
-            var actions = new TreeSet<String>();
-            allNumbers.forEach(number -> actions.add(actionName(recent, number)));
-            var content =
-                    Content.ofPartialTrace(recent.instance(), recent.outline(numbers), selectedRow);
-            var title =
-                    recent.leftOut() == 0
+            int selectedRow =
+                    (int)
+                            visibleStepNumbers.stream()
+                                    .filter(stepNumber -> stepNumber <= selectedStepNumber)
+                                    .count();
+            var actionNames = new TreeSet<String>();
+            allStepNumbers.forEach(
+                    stepNumber -> actionNames.add(actionName(recentSteps, stepNumber)));
+            var diagramContent =
+                    TraceContent.ofPartialTrace(
+                            recentSteps.instanceWithClients(),
+                            recentSteps.outlineTrace(visibleStepNumbers),
+                            selectedRow);
+            var initialStateTitle =
+                    recentSteps.omittedStepCount() == 0
                             ? "Servers started"
-                            : "%,d earlier steps".formatted(recent.leftOut());
-            return new Frame(
-                    recent, numbers, selectedRow, actions, content.withInitialTitle(title));
+                            : "%,d earlier steps".formatted(recentSteps.omittedStepCount());
+            return new DiagramFrame(
+                    recentSteps,
+                    visibleStepNumbers,
+                    selectedRow,
+                    actionNames,
+                    diagramContent.withInitialTitle(initialStateTitle));
         }
 
-        private static String actionName(RecentSteps recent, int number) {
-            return recent.step(number).action().getClass().getSimpleName();
+        private static String actionName(RecentSteps recentSteps, int stepNumber) {
+            return recentSteps.step(stepNumber).action().getClass().getSimpleName();
         }
 
         /// Returns the number of the step in a row, or 0 for the row of the initial state.
         int stepNumber(int row) {
-            return row == 0 ? 0 : numbers.get(row - 1);
+            return row == 0 ? 0 : visibleStepNumbers.get(row - 1);
         }
     }
 
     StepsViewModel(Threads threads) {
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
-        liveUpdates.subscribe(update -> {
-            if (update) {
-                conformance.get().ifPresent(this::drawLatest);
+        redrawJob = new BackgroundJob<>(threads);
+        liveUpdatesEnabled.subscribe(isLive -> {
+            if (isLive) {
+                conformance.get().ifPresent(this::drawLatestSteps);
             }
         });
-        hidden.addListener(
+        hiddenActions.addListener(
                 (SetChangeListener<String>)
                         _ ->
-                                currentFrame.ifPresent(
-                                        it -> draw(it.recent, it.stepNumber(selected()))));
+                                currentFrame.ifPresent(it ->
+                                        drawSteps(it.recentSteps, it.stepNumber(selectedRow()))));
     }
 
-    private int selected() {
-        return path.selectedProperty().get();
+    private int selectedRow() {
+        return traceViewModel.selectedStateIndexProperty().get();
     }
 
     /// The steps that are shown, and the selected one.
-    public PathViewModel path() {
-        return path;
+    public ControlledTraceViewModel traceViewModel() {
+        return traceViewModel;
     }
 
     /// True while new steps are appended, and false while the diagram is frozen.
-    public BooleanProperty liveProperty() {
-        return liveUpdates;
+    public BooleanProperty liveUpdatesProperty() {
+        return liveUpdatesEnabled;
     }
 
     /// The actions whose steps are not shown.
-    public ObservableSet<String> hidden() {
-        return hidden;
+    public ObservableSet<String> hiddenActions() {
+        return hiddenActions;
     }
 
     /// Hides the steps of the selected one's action.
-    void hideSelected() {
+    void hideSelectedAction() {
         currentFrame
-                .filter(_ -> selected() > 0)
-                .ifPresent(
-                        it -> hidden.add(Frame.actionName(it.recent, it.stepNumber(selected()))));
+                .filter(_ -> selectedRow() > 0)
+                .ifPresent(it ->
+                        hiddenActions.add(
+                                DiagramFrame.actionName(
+                                        it.recentSteps, it.stepNumber(selectedRow()))));
     }
 
     /// The actions that were seen since the servers began.
-    public ReadOnlyObjectProperty<Set<String>> actionsProperty() {
-        return actions.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Set<String>> actionNamesProperty() {
+        return actionNames.getReadOnlyProperty();
     }
 
     /// The progress of conformance checking; empty until all servers have started.
@@ -164,141 +181,154 @@ public final class StepsViewModel {
     }
 
     /// Why the step logs cannot be checked, or an empty string.
-    public ReadOnlyStringProperty problemProperty() {
-        return problem.getReadOnlyProperty();
+    public ReadOnlyStringProperty errorMessageProperty() {
+        return errorMessage.getReadOnlyProperty();
     }
 
     /// Resets the display for a newly started cluster.
-    void reset(Subject newSubject) {
-        job.discard();
+    void reset(ConfiguredModel newConfiguredModel) {
+        redrawJob.discardRun();
         currentFrame = Optional.empty();
-        if (subject.filter(it -> it.modelNameOrPath().equals(newSubject.modelNameOrPath()))
+        if (configuredModel
+                .filter(it -> it.modelNameOrPath().equals(newConfiguredModel.modelNameOrPath()))
                 .isEmpty()) {
-            hidden.clear();
+            hiddenActions.clear();
         }
-        subject = Optional.of(newSubject);
+        configuredModel = Optional.of(newConfiguredModel);
         latestProgress = Optional.empty();
         redrawInProgress = false;
         conformance.set(Optional.empty());
         counterexample.set(Optional.empty());
-        problem.set("");
-        actions.set(Set.of());
+        errorMessage.set("");
+        actionNames.set(Set.of());
         hasSteps.set(false);
-        path.clear();
-        liveUpdates.set(true);
+        traceViewModel.clear();
+        liveUpdatesEnabled.set(true);
     }
 
-    void fail(Throwable thrown) {
-        problem.set(String.valueOf(thrown.getMessage()));
+    void showError(Throwable failure) {
+        errorMessage.set(String.valueOf(failure.getMessage()));
     }
 
     /// Shows the latest progress of conformance checking.
-    void show(ConformanceProgress update) {
-        var before = conformance.get();
-        conformance.set(Optional.of(update));
-        if (before.flatMap(ConformanceProgress::failure).isEmpty()) {
-            update.failure().ifPresent(this::showCounterexample);
+    void showProgress(ConformanceProgress progress) {
+        var previousProgress = conformance.get();
+        conformance.set(Optional.of(progress));
+        if (previousProgress.flatMap(ConformanceProgress::failure).isEmpty()) {
+            progress.failure().ifPresent(this::showCounterexample);
         }
-        boolean hasChanged =
+        boolean progressChanged =
                 latestProgress
-                        .filter(it -> it.steps() == update.steps())
-                        .filter(it -> it.failure().equals(update.failure()))
+                        .filter(it -> it.checkedStepCount() == progress.checkedStepCount())
+                        .filter(it -> it.failure().equals(progress.failure()))
                         .isEmpty();
-        if (liveUpdates.get() && !redrawInProgress && hasChanged) {
-            drawLatest(update);
+        if (liveUpdatesEnabled.get() && !redrawInProgress && progressChanged) {
+            drawLatestSteps(progress);
         }
     }
 
     /// Draws the most recent steps, or the steps that led to a failure if there is one.
-    private void drawLatest(ConformanceProgress update) {
-        var recent =
-                update.failure().flatMap(StepsViewModel::stepsToFailure).orElse(update.recent());
-        latestProgress = Optional.of(update);
-        path.setFailing(update.failure().isPresent());
-        draw(recent, recent.size());
+    private void drawLatestSteps(ConformanceProgress progress) {
+        var recentSteps =
+                progress.failure()
+                        .flatMap(StepsViewModel::stepsToFailure)
+                        .orElse(progress.recentSteps());
+        latestProgress = Optional.of(progress);
+        traceViewModel.setEndsInViolation(progress.failure().isPresent());
+        drawSteps(recentSteps, recentSteps.size());
     }
 
     private static Optional<RecentSteps> stepsToFailure(ConformanceResult result) {
         return switch (result) {
-            case ConformanceResult.Agrees _ -> Optional.empty();
-            case ConformanceResult.Differs differs -> Optional.of(differs.way());
-            case ConformanceResult.Violated violated -> Optional.of(violated.way());
+            case ConformanceResult.Conforms _ -> Optional.empty();
+            case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
+            case ConformanceResult.ClaimViolated claimViolation ->
+                    Optional.of(claimViolation.recentSteps());
         };
     }
 
-    /// Redraws the sequence diagram in the background, and selects step `number`. If the user
+    /// Redraws the sequence diagram in the background, and selects step `stepNumber`. If the user
     /// has hidden that step's action, the closest earlier visible step is selected.
-    private void draw(RecentSteps recent, int number) {
-        var hiddenActions = Set.copyOf(hidden);
+    private void drawSteps(RecentSteps recentSteps, int stepNumber) {
+        var hiddenActionsCopy = Set.copyOf(hiddenActions);
         redrawInProgress = true;
-        job.start(
-                () -> Frame.of(recent, hiddenActions, number),
+        redrawJob.start(
+                () -> DiagramFrame.of(recentSteps, hiddenActionsCopy, stepNumber),
                 frame -> {
                     redrawInProgress = false;
                     currentFrame = Optional.of(frame);
                     hasSteps.set(true);
-                    addActions(frame.actions);
-                    path.show(frame.content, frame.selectedRow);
+                    addActions(frame.actionNames);
+                    traceViewModel.show(frame.diagramContent, frame.selectedRow);
                 },
-                thrown -> {
+                failure -> {
                     redrawInProgress = false;
-                    fail(thrown);
+                    showError(failure);
                 });
     }
 
-    private void addActions(Set<String> names) {
-        if (!actions.get().containsAll(names)) {
-            actions.set(
+    private void addActions(Set<String> newActionNames) {
+        if (!actionNames.get().containsAll(newActionNames)) {
+            actionNames.set(
                     ImmutableSortedSet.<String>naturalOrder()
-                            .addAll(actions.get())
-                            .addAll(names)
+                            .addAll(actionNames.get())
+                            .addAll(newActionNames)
                             .build());
         }
     }
 
     /// Stops live updates of the sequence diagram, and selects the step in the given row.
-    private void select(int row) {
-        liveUpdates.set(false);
-        currentFrame.ifPresent(it -> draw(it.recent, it.stepNumber(row)));
+    private void selectRow(int row) {
+        liveUpdatesEnabled.set(false);
+        currentFrame.ifPresent(it -> drawSteps(it.recentSteps, it.stepNumber(row)));
     }
 
     /// When the selected step was taken, in milliseconds since 1970; empty before the first.
-    OptionalLong time() {
+    OptionalLong selectedStepMillis() {
         return currentFrame
-                .filter(_ -> selected() > 0)
-                .map(it -> OptionalLong.of(it.recent.time(it.stepNumber(selected()))))
+                .filter(_ -> selectedRow() > 0)
+                .map(it ->
+                        OptionalLong.of(
+                                it.recentSteps.timestampMillis(it.stepNumber(selectedRow()))))
                 .orElse(OptionalLong.empty());
     }
 
     /// Starts a manual exploration at the selected step.
-    public void explore(ExplorationStarter callback) {
+    public void exploreSelectedStep(ExplorationStarter explorationStarter) {
         currentFrame.ifPresent(it -> {
-            int number = it.stepNumber(selected());
-            liveUpdates.set(false);
+            int stepNumber = it.stepNumber(selectedRow());
+            liveUpdatesEnabled.set(false);
             threads.submit(
-                    () -> it.recent.to(number, TRACE_LENGTH),
-                    steps -> callback.reset(subjectFor(it.recent.instance()), steps));
+                    () -> it.recentSteps.traceEndingAt(stepNumber, MAX_TRACE_LENGTH),
+                    steps ->
+                            explorationStarter.startExploration(
+                                    configuredModelFor(it.recentSteps.instanceWithClients()),
+                                    steps));
         });
     }
 
     /// Starts an interactive exploration at the end of a trace.
     @FunctionalInterface
     public interface ExplorationStarter {
-        void reset(Subject subject, Trace execution);
+        void startExploration(ConfiguredModel configuredModel, Trace trace);
     }
 
-    private Subject subjectFor(Instance instance) {
-        var original = subject.orElseThrow();
-        return new Subject(
-                original.modelNameOrPath(), original.model(), instance, original.plan(), "");
+    private ConfiguredModel configuredModelFor(Instance instance) {
+        var originalModel = configuredModel.orElseThrow();
+        return new ConfiguredModel(
+                originalModel.modelNameOrPath(),
+                originalModel.loadedModel(),
+                instance,
+                originalModel.searchPlan(),
+                "");
     }
 
     private void showCounterexample(ConformanceResult result) {
-        var subjectAtStart = subject;
+        var modelAtStart = configuredModel;
         threads.submit(
                 () -> toDisplayedTrace(result),
                 it -> {
-                    if (subjectAtStart.equals(subject)) {
+                    if (modelAtStart.equals(configuredModel)) {
                         counterexample.set(it);
                     }
                 });
@@ -306,34 +336,43 @@ public final class StepsViewModel {
 
     private Optional<DisplayedTrace> toDisplayedTrace(ConformanceResult result) {
         return switch (result) {
-            case ConformanceResult.Agrees _ -> Optional.empty();
-            case ConformanceResult.Differs(var _, var logLocation, var detail, var steps) ->
+            case ConformanceResult.Conforms _ -> Optional.empty();
+            case ConformanceResult.StepMismatch(var _, var logLocation, var detail, var steps) ->
                     Optional.of(
                             toDisplayedTrace(
                                     steps,
-                                    DisplayedTrace.Ending.MODEL_ERROR,
+                                    DisplayedTrace.TraceOutcome.MODEL_ERROR,
                                     "differs from its servers",
                                     detail,
                                     logLocation));
-            case ConformanceResult.Violated(var _, var logLocation, var violation, var steps) ->
+            case ConformanceResult.ClaimViolated(
+                            var _,
+                            var logLocation,
+                            var violation,
+                            var steps) ->
                     Optional.of(
                             toDisplayedTrace(
                                     steps,
-                                    DisplayedTrace.Ending.VIOLATED,
+                                    DisplayedTrace.TraceOutcome.VIOLATED,
                                     "violates " + violation.property(),
-                                    Calls.of(steps.instance()).text(violation.tuple()),
+                                    CallFormatter.of(steps.instanceWithClients())
+                                            .formatCall(violation.tuple()),
                                     logLocation));
         };
     }
 
     private DisplayedTrace toDisplayedTrace(
             RecentSteps steps,
-            DisplayedTrace.Ending ending,
-            String title,
+            DisplayedTrace.TraceOutcome ending,
+            String initialStateTitle,
             String detail,
             String logLocation) {
-        var trace = steps.to(steps.size(), TRACE_LENGTH);
+        var trace = steps.traceEndingAt(steps.size(), MAX_TRACE_LENGTH);
         return new DisplayedTrace(
-                subjectFor(steps.instance()), trace, ending, title, detail + "\n" + logLocation);
+                configuredModelFor(steps.instanceWithClients()),
+                trace,
+                ending,
+                initialStateTitle,
+                detail + "\n" + logLocation);
     }
 }

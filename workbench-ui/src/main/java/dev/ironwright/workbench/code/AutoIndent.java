@@ -13,41 +13,41 @@ final class AutoIndent {
 
     private static final String INDENT_UNIT = "    ";
 
-    private final CodeArea area;
+    private final CodeArea codeArea;
 
-    private AutoIndent(CodeArea area) {
-        this.area = area;
+    private AutoIndent(CodeArea codeArea) {
+        this.codeArea = codeArea;
     }
 
     /// Installs the key handlers, which edit the text only while the editor is editable.
-    static void install(CodeArea area) {
-        var indent = new AutoIndent(area);
-        area.addEventFilter(KeyEvent.KEY_PRESSED, indent::onKeyPressed);
-        area.addEventHandler(KeyEvent.KEY_TYPED, indent::onKeyTyped);
+    static void install(CodeArea codeArea) {
+        var autoIndent = new AutoIndent(codeArea);
+        codeArea.addEventFilter(KeyEvent.KEY_PRESSED, autoIndent::onKeyPressed);
+        codeArea.addEventHandler(KeyEvent.KEY_TYPED, autoIndent::onKeyTyped);
     }
 
     private void onKeyPressed(KeyEvent event) {
         switch (event.getCode()) {
             case TAB -> {
                 // Tab indents, and Ctrl+Tab moves the focus, as in other text areas.
-                if (event.isControlDown() || !area.isEditable()) {
-                    area.requestFocusTraversal(
+                if (event.isControlDown() || !codeArea.isEditable()) {
+                    codeArea.requestFocusTraversal(
                             event.isShiftDown()
                                     ? TraversalDirection.PREVIOUS
                                     : TraversalDirection.NEXT);
                 } else if (event.isShiftDown()) {
-                    shiftLines(false);
-                } else if (area.getSelectedText().contains("\n")) {
-                    shiftLines(true);
+                    shiftSelectedLines(false);
+                } else if (codeArea.getSelectedText().contains("\n")) {
+                    shiftSelectedLines(true);
                 } else {
-                    int column = area.getCaretSelectionBind().getStartColumnPosition();
-                    area.replaceSelection(
+                    int column = codeArea.getCaretSelectionBind().getStartColumnPosition();
+                    codeArea.replaceSelection(
                             " ".repeat(INDENT_UNIT.length() - column % INDENT_UNIT.length()));
                 }
                 event.consume();
             }
             case ENTER -> {
-                if (area.isEditable() && !event.isShortcutDown() && !event.isAltDown()) {
+                if (codeArea.isEditable() && !event.isShortcutDown() && !event.isAltDown()) {
                     insertNewline();
                     event.consume();
                 }
@@ -57,20 +57,22 @@ final class AutoIndent {
     }
 
     private void insertNewline() {
-        int offset = area.getSelection().getStart();
-        var text = area.getText();
-        var before = text.substring(text.lastIndexOf('\n', offset - 1) + 1, offset);
-        var after = text.substring(area.getSelection().getEnd()).lines().findFirst().orElse("");
-        var indent = leadingWhitespace(before);
-        var afterOpeningBracket = before.stripTrailing().matches(".*[{(\\[]|.*->");
-        var beforeClosingBracket = after.strip().matches("[})\\]].*");
+        int caretOffset = codeArea.getSelection().getStart();
+        var text = codeArea.getText();
+        var textBeforeCaret =
+                text.substring(text.lastIndexOf('\n', caretOffset - 1) + 1, caretOffset);
+        var textAfterCaret =
+                text.substring(codeArea.getSelection().getEnd()).lines().findFirst().orElse("");
+        var indent = leadingWhitespace(textBeforeCaret);
+        var afterOpeningBracket = textBeforeCaret.stripTrailing().matches(".*[{(\\[]|.*->");
+        var beforeClosingBracket = textAfterCaret.strip().matches("[})\\]].*");
         if (afterOpeningBracket && beforeClosingBracket) {
-            area.replaceSelection("\n" + indent + INDENT_UNIT + "\n" + indent);
-            area.moveTo(offset + 1 + indent.length() + INDENT_UNIT.length());
+            codeArea.replaceSelection("\n" + indent + INDENT_UNIT + "\n" + indent);
+            codeArea.moveTo(caretOffset + 1 + indent.length() + INDENT_UNIT.length());
         } else {
-            area.replaceSelection("\n" + indent + (afterOpeningBracket ? INDENT_UNIT : ""));
+            codeArea.replaceSelection("\n" + indent + (afterOpeningBracket ? INDENT_UNIT : ""));
         }
-        area.requestFollowCaret();
+        codeArea.requestFollowCaret();
     }
 
     private static String leadingWhitespace(String line) {
@@ -79,22 +81,23 @@ final class AutoIndent {
 
     /// Aligns a newly typed closing brace with the line of its opening brace.
     private void onKeyTyped(KeyEvent event) {
-        if (!event.getCharacter().equals("}") || !area.isEditable()) {
+        if (!event.getCharacter().equals("}") || !codeArea.isEditable()) {
             return;
         }
-        int line = area.getCurrentParagraph();
-        var lineText = area.getText(line);
+        int lineIndex = codeArea.getCurrentParagraph();
+        var lineText = codeArea.getText(lineIndex);
         if (lineText.strip().equals("}")) {
-            int end = area.getAbsolutePosition(line, lineText.indexOf('}'));
-            int openingOffset = findOpeningBrace(area.getText(), end);
+            int closingBraceOffset = codeArea.getAbsolutePosition(lineIndex, lineText.indexOf('}'));
+            int openingOffset = findOpeningBrace(codeArea.getText(), closingBraceOffset);
             if (openingOffset >= 0) {
-                var text = area.getText();
+                var text = codeArea.getText();
                 var indent =
                         leadingWhitespace(
                                 text.substring(
                                         text.lastIndexOf('\n', openingOffset) + 1,
                                         openingOffset + 1));
-                area.replaceText(area.getAbsolutePosition(line, 0), end, indent);
+                codeArea.replaceText(
+                        codeArea.getAbsolutePosition(lineIndex, 0), closingBraceOffset, indent);
             }
         }
     }
@@ -102,45 +105,50 @@ final class AutoIndent {
     /// Returns the offset of the opening brace that matches the brace at `closingOffset`, or
     /// -1 if there is none. Ignores braces in comments and strings.
     private static int findOpeningBrace(String text, int closingOffset) {
-        var code = new StringBuilder(text.substring(0, closingOffset));
-        for (var token : JavaTokens.of(code.toString())) {
+        var maskedCode = new StringBuilder(text.substring(0, closingOffset));
+        for (var token : JavaTokens.tokenize(maskedCode.toString())) {
             switch (token.kind()) {
                 case COMMENT, DOC, STRING ->
-                        code.replace(
+                        maskedCode.replace(
                                 token.start(),
                                 token.end(),
                                 " ".repeat(token.end() - token.start()));
                 case NUMBER, ANNOTATION, KEYWORD, TYPE -> {}
             }
         }
-        int depth = 1;
-        int offset = code.length();
-        while (depth > 0 && --offset >= 0) {
-            depth += code.charAt(offset) == '}' ? 1 : code.charAt(offset) == '{' ? -1 : 0;
+        int braceDepth = 1;
+        int offset = maskedCode.length();
+        while (braceDepth > 0 && --offset >= 0) {
+            braceDepth +=
+                    maskedCode.charAt(offset) == '}'
+                            ? 1
+                            : maskedCode.charAt(offset) == '{' ? -1 : 0;
         }
         return offset;
     }
 
     /// Indents or unindents the selected lines by one level.
-    private void shiftLines(boolean shiftRight) {
-        var selection = area.getSelection();
-        int first = area.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();
-        int last =
+    private void shiftSelectedLines(boolean shiftRight) {
+        var selection = codeArea.getSelection();
+        int firstLine = codeArea.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();
+        int lastLine =
                 Math.max(
-                        first, area.offsetToPosition(selection.getEnd(), Bias.Backward).getMajor());
-        int start = area.getAbsolutePosition(first, 0);
-        int end = area.getAbsolutePosition(last, area.getParagraphLength(last));
+                        firstLine,
+                        codeArea.offsetToPosition(selection.getEnd(), Bias.Backward).getMajor());
+        int startOffset = codeArea.getAbsolutePosition(firstLine, 0);
+        int endOffset =
+                codeArea.getAbsolutePosition(lastLine, codeArea.getParagraphLength(lastLine));
         var shiftedText =
-                area.getText(start, end)
+                codeArea.getText(startOffset, endOffset)
                         .lines()
                         .map(line ->
                                 shiftRight
                                         ? line.isBlank() ? line : INDENT_UNIT + line
                                         : line.replaceFirst("^ {1,4}|^\t", ""))
                         .collect(Collectors.joining("\n"));
-        if (!shiftedText.equals(area.getText(start, end))) {
-            area.replaceText(start, end, shiftedText);
-            area.selectRange(start, start + shiftedText.length());
+        if (!shiftedText.equals(codeArea.getText(startOffset, endOffset))) {
+            codeArea.replaceText(startOffset, endOffset, shiftedText);
+            codeArea.selectRange(startOffset, startOffset + shiftedText.length());
         }
     }
 }

@@ -12,31 +12,34 @@ import java.util.List;
 final class Highlighting {
 
     /// A character range and its CSS class.
-    record Mark(int start, int end, String styleClass) {
+    record StyledRange(int start, int end, String styleClass) {
 
         /// Returns the mark's range after an edit of the text.
-        Mark after(PlainTextChange change) {
-            return new Mark(
+        StyledRange afterEdit(PlainTextChange change) {
+            return new StyledRange(
                     shiftOffset(start, change, true), shiftOffset(end, change, false), styleClass);
         }
 
         /// Returns the new offset of the start or end of a highlighted range after a text
         /// edit. Text inserted exactly at the start or end does not become part of the range.
         private static int shiftOffset(int offset, PlainTextChange change, boolean isStart) {
-            int from = change.getPosition();
+            int changeOffset = change.getPosition();
             int removedLength = change.getRemoved().length();
             int insertedLength = change.getInserted().length();
-            if (offset < from || offset == from && !(isStart && removedLength == 0)) {
+            if (offset < changeOffset
+                    || offset == changeOffset && !(isStart && removedLength == 0)) {
                 return offset;
             }
-            return offset >= from + removedLength ? offset - removedLength + insertedLength : from;
+            return offset >= changeOffset + removedLength
+                    ? offset - removedLength + insertedLength
+                    : changeOffset;
         }
     }
 
     private Highlighting() {}
 
     /// The styles of the whole text.
-    static StyleSpans<Collection<String>> of(String text, List<Mark> marks) {
+    static StyleSpans<Collection<String>> computeStyles(String text, List<StyledRange> marks) {
         var styles = syntaxStyles(text);
         for (var mark : marks) {
             styles = styles.overlay(markStyles(mark, text.length()), Highlighting::mergeStyles);
@@ -46,23 +49,23 @@ final class Highlighting {
 
     private static StyleSpans<Collection<String>> syntaxStyles(String text) {
         var spans = new StyleSpansBuilder<Collection<String>>();
-        int end = 0;
-        for (var token : JavaTokens.of(text)) {
-            spans.add(List.of(), token.start() - end);
+        int previousTokenEnd = 0;
+        for (var token : JavaTokens.tokenize(text)) {
+            spans.add(List.of(), token.start() - previousTokenEnd);
             spans.add(List.of(token.kind().styleClass()), token.end() - token.start());
-            end = token.end();
+            previousTokenEnd = token.end();
         }
-        spans.add(List.of(), text.length() - end);
+        spans.add(List.of(), text.length() - previousTokenEnd);
         return spans.create();
     }
 
-    private static StyleSpans<Collection<String>> markStyles(Mark mark, int length) {
-        int start = Math.clamp(mark.start(), 0, length);
-        int end = Math.clamp(mark.end(), start, length);
+    private static StyleSpans<Collection<String>> markStyles(StyledRange mark, int textLength) {
+        int start = Math.clamp(mark.start(), 0, textLength);
+        int end = Math.clamp(mark.end(), start, textLength);
         return new StyleSpansBuilder<Collection<String>>()
                 .add(List.of(), start)
                 .add(List.of(mark.styleClass()), end - start)
-                .add(List.of(), length - end)
+                .add(List.of(), textLength - end)
                 .create();
     }
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class JavaTokens {
 
     /// The lexical category of a token.
-    public enum Kind {
+    public enum TokenKind {
         COMMENT,
         DOC,
         STRING,
@@ -25,9 +25,9 @@ public final class JavaTokens {
     }
 
     /// A token's category and character range.
-    public record Token(Kind kind, int start, int end) {}
+    public record Token(TokenKind kind, int start, int end) {}
 
-    private static final String KEYWORDS =
+    private static final String KEYWORD_REGEX =
             "abstract|assert|boolean|break|byte|case|catch|char|class|const|continue|default|do"
                     + "|double|else|enum|extends|final|finally|float|for|goto|if|implements|import"
                     + "|instanceof|int|interface|long|native|new|non-sealed|package|permits|private"
@@ -37,7 +37,7 @@ public final class JavaTokens {
 
     /// Every alternative consumes at least one character; the loops are possessive or lazy, so that
     /// a long comment or string costs no stack.
-    private static final Pattern TOKENS =
+    private static final Pattern TOKEN_PATTERN =
             Pattern.compile(
                     "(?<DOC>///[^\\n]*+|/\\*\\*[\\s\\S]*?(?:\\*/|\\z))"
                             + "|(?<COMMENT>//[^\\n]*+|/\\*[\\s\\S]*?(?:\\*/|\\z))"
@@ -46,7 +46,7 @@ public final class JavaTokens {
                             + "|'[^'\\\\\\n]*+(?:\\\\.[^'\\\\\\n]*+)*+'?)"
                             + "|(?<ANNOTATION>@(?!interface\\b)[\\w.]++)"
                             + "|(?<KEYWORD>\\b(?:"
-                            + KEYWORDS
+                            + KEYWORD_REGEX
                             + ")\\b)"
                             + "|(?<NUMBER>\\b\\d[\\w.]*+)"
                             + "|(?<TYPE>\\b\\p{Lu}\\w*+)"
@@ -55,11 +55,11 @@ public final class JavaTokens {
     private JavaTokens() {}
 
     /// Returns the tokens in source order. Text between them is not highlighted.
-    public static List<Token> of(String text) {
+    public static List<Token> tokenize(String text) {
         var tokens = new ArrayList<Token>();
-        var matcher = TOKENS.matcher(text);
+        var matcher = TOKEN_PATTERN.matcher(text);
         while (matcher.find()) {
-            for (var kind : Kind.values()) {
+            for (var kind : TokenKind.values()) {
                 if (matcher.start(kind.name()) >= 0) {
                     tokens.add(new Token(kind, matcher.start(), matcher.end()));
                 }

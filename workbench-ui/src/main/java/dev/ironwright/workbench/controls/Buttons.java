@@ -18,25 +18,26 @@ public final class Buttons {
     private Buttons() {}
 
     /// A button with an icon and a text.
-    public static Button labelled(Feather icon, String text, String tip, Runnable action) {
+    public static Button labelledButton(
+            Feather icon, String text, String tooltipText, Runnable action) {
         var button = new Button(text, Icons.of(icon));
         button.setOnAction(_ -> action.run());
-        setHelp(button, tip);
+        setHelpText(button, tooltipText);
         button.setMinWidth(javafx.scene.layout.Region.USE_PREF_SIZE);
         return button;
     }
 
     /// A flat button with an icon alone; the tooltip is its name to a screen reader as well.
-    public static Button icon(Feather icon, String tip, Runnable action) {
-        var button = labelled(icon, "", tip, action);
+    public static Button iconButton(Feather icon, String tooltipText, Runnable action) {
+        var button = labelledButton(icon, "", tooltipText, action);
         button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         button.getStyleClass().addAll(Styles.BUTTON_ICON, Styles.FLAT);
-        button.setAccessibleText(tip);
+        button.setAccessibleText(tooltipText);
         return button;
     }
 
     /// A button that reads like a link in a sentence.
-    public static Button link(String text, Runnable action) {
+    public static Button linkButton(String text, Runnable action) {
         var button = new Button(text);
         button.getStyleClass().addAll(Styles.FLAT, Styles.ACCENT, "link-button");
         button.setOnAction(_ -> action.run());
@@ -45,24 +46,24 @@ public final class Buttons {
     }
 
     /// Sets a control's help text, for screen readers and its tooltip.
-    public static void setHelp(Control control, String text) {
+    public static void setHelpText(Control control, String text) {
         control.setAccessibleHelp(text);
-        showHelp(control);
+        showHelpOnHover(control);
     }
 
     /// Shows a control's accessible help as a tooltip. The tooltip is created on the first
     /// hover, because each is a window and many of them would delay the first frame.
-    public static void showHelp(Control control) {
+    public static void showHelpOnHover(Control control) {
         control.hoverProperty()
-                .subscribe(hovered -> {
-                    var help = control.getAccessibleHelp();
-                    if (hovered && control.getTooltip() == null && help != null) {
-                        control.setTooltip(tooltip(help));
+                .subscribe(isHovered -> {
+                    var helpText = control.getAccessibleHelp();
+                    if (isHovered && control.getTooltip() == null && helpText != null) {
+                        control.setTooltip(createTooltip(helpText));
                     }
                 });
     }
 
-    public static Tooltip tooltip(String text) {
+    public static Tooltip createTooltip(String text) {
         var tooltip = new Tooltip(text);
         tooltip.setShowDelay(Duration.millis(400));
         tooltip.setWrapText(true);

@@ -16,21 +16,21 @@ import java.util.stream.Collectors;
 
 /// A user action that can be bound to buttons, menu items and keyboard shortcuts.
 ///
-/// @param keys the shortcuts, primary shortcut first
+/// @param shortcuts the shortcuts, primary shortcut first
 public record Command(
         String name,
         Feather icon,
-        List<String> keys,
+        List<String> shortcuts,
         ObservableBooleanValue enabled,
         Runnable action) {
 
     public Command {
-        keys = List.copyOf(keys);
+        shortcuts = List.copyOf(shortcuts);
     }
 
     /// Creates a command that is always enabled.
-    public Command(String name, Feather icon, List<String> keys, Runnable action) {
-        this(name, icon, keys, Bindings.createBooleanBinding(() -> true), action);
+    public Command(String name, Feather icon, List<String> shortcuts, Runnable action) {
+        this(name, icon, shortcuts, Bindings.createBooleanBinding(() -> true), action);
     }
 
     /// Runs the action if the command is enabled.
@@ -41,41 +41,45 @@ public record Command(
     }
 
     /// A flat button with the icon alone.
-    public Button iconButton() {
-        var button = Buttons.icon(icon, tip(), this::run);
+    public Button createIconButton() {
+        var button = Buttons.iconButton(icon, tooltipText(), this::run);
         button.disableProperty().bind(Bindings.not(enabled));
         return button;
     }
 
     /// A button with icon and name.
-    public Button button() {
-        var button = Buttons.labelled(icon, name, tip(), this::run);
+    public Button createButton() {
+        var button = Buttons.labelledButton(icon, name, tooltipText(), this::run);
         button.disableProperty().bind(Bindings.not(enabled));
         return button;
     }
 
     /// Creates a menu item that shows the primary shortcut.
-    public MenuItem menuItem() {
-        var item = new MenuItem(name, Icons.of(icon));
-        item.getStyleClass().add("command-item");
-        item.setOnAction(_ -> run());
-        item.disableProperty().bind(Bindings.not(enabled));
-        keys.stream().findFirst().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
-        return item;
+    public MenuItem createMenuItem() {
+        var menuItem = new MenuItem(name, Icons.of(icon));
+        menuItem.getStyleClass().add("command-item");
+        menuItem.setOnAction(_ -> run());
+        menuItem.disableProperty().bind(Bindings.not(enabled));
+        shortcuts.stream()
+                .findFirst()
+                .map(KeyCombination::valueOf)
+                .ifPresent(menuItem::setAccelerator);
+        return menuItem;
     }
 
     /// Registers the shortcuts in a scene.
-    public void install(Scene scene) {
-        keys.forEach(each -> scene.getAccelerators().put(KeyCombination.valueOf(each), this::run));
+    public void installShortcuts(Scene scene) {
+        shortcuts.forEach(shortcut ->
+                scene.getAccelerators().put(KeyCombination.valueOf(shortcut), this::run));
     }
 
-    private String tip() {
-        return keys.isEmpty()
+    private String tooltipText() {
+        return shortcuts.isEmpty()
                 ? name
                 : name
                         + " ("
-                        + keys.stream()
-                                .map(key -> KeyCombination.valueOf(key).getDisplayText())
+                        + shortcuts.stream()
+                                .map(shortcut -> KeyCombination.valueOf(shortcut).getDisplayText())
                                 .collect(Collectors.joining(" or "))
                         + ")";
     }

@@ -19,15 +19,15 @@ public final class Panes {
 
     /// A pane up to this width is assumed not to be shown yet, and to have its preferred
     /// width.
-    private static final double MAX_UNSHOWN_WIDTH = 680;
+    private static final double MAX_WIDTH_BEFORE_SHOWN = 680;
 
     /// The minimum initial share of the width for a side pane.
-    private static final double SIDE_FRACTION = 0.16;
+    private static final double MIN_SIDE_PANE_FRACTION = 0.16;
 
     private Panes() {}
 
     /// A heading of a pane, in small type.
-    public static Label heading(String text) {
+    public static Label headingLabel(String text) {
         var label = new Label(text);
         label.getStyleClass().add("heading");
         label.setMinWidth(Region.USE_PREF_SIZE);
@@ -42,7 +42,7 @@ public final class Panes {
     }
 
     /// Shows the node, or leaves it out of the layout.
-    public static void show(Node node, boolean visible) {
+    public static void setShown(Node node, boolean visible) {
         node.setVisible(visible);
         node.setManaged(visible);
     }
@@ -56,11 +56,13 @@ public final class Panes {
             nodes[i].visibleProperty()
                     .subscribe(visible -> {
                         if (visible && !addedIndexes.get(index)) {
-                            int previous = addedIndexes.previousSetBit(index - 1);
+                            int previousAddedIndex = addedIndexes.previousSetBit(index - 1);
                             addedIndexes.set(index);
                             var children = pane.getChildren();
                             children.add(
-                                    previous < 0 ? 0 : children.indexOf(nodes[previous]) + 1,
+                                    previousAddedIndex < 0
+                                            ? 0
+                                            : children.indexOf(nodes[previousAddedIndex]) + 1,
                                     nodes[index]);
                         }
                     });
@@ -68,7 +70,7 @@ public final class Panes {
     }
 
     /// Runs a task after the next layout pass, when new nodes have their sizes.
-    public static void afterLayout(Node node, Runnable task) {
+    public static void runAfterLayout(Node node, Runnable task) {
         var scene = node.getScene();
         if (scene == null) {
             return;
@@ -86,52 +88,59 @@ public final class Panes {
 
     /// Sets the initial width of a split pane's first item, which gets more in a large window.
     /// The item keeps its width when the window is resized.
-    public static void setFirstItemWidth(SplitPane split, Node item, double width) {
-        SplitPane.setResizableWithParent(item, false);
-        whenSized(
-                split,
-                total -> split.setDividerPosition(0, Math.max(width / total, SIDE_FRACTION)));
+    public static void setFirstItemWidth(SplitPane splitPane, Node splitItem, double width) {
+        SplitPane.setResizableWithParent(splitItem, false);
+        runWhenSized(
+                splitPane,
+                totalWidth ->
+                        splitPane.setDividerPosition(
+                                0, Math.max(width / totalWidth, MIN_SIDE_PANE_FRACTION)));
     }
 
     /// Sets the initial width of a split pane's last item, which it keeps during resizing.
-    public static void setLastItemWidth(SplitPane split, Node item, double width) {
-        SplitPane.setResizableWithParent(item, false);
-        int divider = split.getItems().size() - 2;
-        whenSized(split, total -> split.setDividerPosition(divider, 1 - width / total));
+    public static void setLastItemWidth(SplitPane splitPane, Node splitItem, double width) {
+        SplitPane.setResizableWithParent(splitItem, false);
+        int dividerIndex = splitPane.getItems().size() - 2;
+        runWhenSized(
+                splitPane,
+                totalWidth -> splitPane.setDividerPosition(dividerIndex, 1 - width / totalWidth));
     }
 
     /// Sets the initial divider positions. The items then resize proportionally.
-    public static void setInitialDividers(SplitPane split, double... positions) {
-        whenSized(split, _ -> split.setDividerPositions(positions));
+    public static void setInitialDividers(SplitPane splitPane, double... dividerPositions) {
+        runWhenSized(splitPane, _ -> splitPane.setDividerPositions(dividerPositions));
     }
 
-    private static void afterInitialLayout(SplitPane split, DoubleConsumer callback) {
-        if (split.getScene() == null) {
-            Platform.runLater(() -> callback.accept(split.getWidth()));
+    private static void runAfterInitialLayout(SplitPane splitPane, DoubleConsumer widthCallback) {
+        if (splitPane.getScene() == null) {
+            Platform.runLater(() -> widthCallback.accept(splitPane.getWidth()));
             return;
         }
         // Wait for two passes, because a split pane sets its own dividers in its first layout.
-        afterLayout(split, () -> afterLayout(split, () -> callback.accept(split.getWidth())));
+        runAfterLayout(
+                splitPane,
+                () -> runAfterLayout(splitPane, () -> widthCallback.accept(splitPane.getWidth())));
     }
 
     /// Calls the callback with the split pane's width once the pane is shown and laid out.
     /// Callers set divider positions then, because the first layout overwrites earlier ones.
-    private static void whenSized(SplitPane split, DoubleConsumer callback) {
-        if (split.getWidth() > MAX_UNSHOWN_WIDTH) {
-            afterInitialLayout(split, callback);
+    private static void runWhenSized(SplitPane splitPane, DoubleConsumer widthCallback) {
+        if (splitPane.getWidth() > MAX_WIDTH_BEFORE_SHOWN) {
+            runAfterInitialLayout(splitPane, widthCallback);
             return;
         }
-        split.widthProperty()
+        splitPane
+                .widthProperty()
                 .addListener(
                         new ChangeListener<>() {
                             @Override
                             public void changed(
                                     ObservableValue<? extends Number> width,
-                                    Number previous,
+                                    Number previousWidth,
                                     Number newWidth) {
-                                if (newWidth.doubleValue() > MAX_UNSHOWN_WIDTH) {
+                                if (newWidth.doubleValue() > MAX_WIDTH_BEFORE_SHOWN) {
                                     width.removeListener(this);
-                                    afterInitialLayout(split, callback);
+                                    runAfterInitialLayout(splitPane, widthCallback);
                                 }
                             }
                         });

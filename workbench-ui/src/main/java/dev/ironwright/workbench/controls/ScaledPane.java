@@ -13,38 +13,38 @@ import java.util.function.DoubleConsumer;
 public final class ScaledPane extends Region {
 
     private final Node content;
-    private final ObservableDoubleValue scale;
+    private final ObservableDoubleValue requestedScale;
     private final Scale transform = new Scale();
-    private final ReadOnlyDoubleWrapper factor = new ReadOnlyDoubleWrapper(1);
+    private final ReadOnlyDoubleWrapper effectiveScale = new ReadOnlyDoubleWrapper(1);
 
     /// @param onZoom receives the scale that the mouse wheel requests
-    public ScaledPane(Node content, ObservableDoubleValue scale, DoubleConsumer onZoom) {
+    public ScaledPane(Node content, ObservableDoubleValue requestedScale, DoubleConsumer onZoom) {
         this.content = content;
-        this.scale = scale;
+        this.requestedScale = requestedScale;
         content.getTransforms().add(transform);
         getChildren().add(content);
-        scale.subscribe(this::requestLayout);
+        requestedScale.subscribe(this::requestLayout);
         setOnScroll(event -> {
             if (event.isShortcutDown() && event.getDeltaY() != 0) {
-                onZoom.accept(scale.get() + (event.getDeltaY() > 0 ? 0.1 : -0.1));
+                onZoom.accept(requestedScale.get() + (event.getDeltaY() > 0 ? 0.1 : -0.1));
                 event.consume();
             }
         });
     }
 
     /// The effective scale, which is less than the requested one if the content would not fit.
-    public ReadOnlyDoubleProperty factorProperty() {
-        return factor.getReadOnlyProperty();
+    public ReadOnlyDoubleProperty effectiveScaleProperty() {
+        return effectiveScale.getReadOnlyProperty();
     }
 
     /// Limits the scale so that the content's minimum width fits.
     @Override
     protected void layoutChildren() {
-        double maxFactor = Math.max(1, getWidth() / Math.max(1, content.minWidth(-1)));
-        double newFactor = Math.min(scale.get(), maxFactor);
-        factor.set(newFactor);
-        transform.setX(newFactor);
-        transform.setY(newFactor);
-        content.resizeRelocate(0, 0, getWidth() / newFactor, getHeight() / newFactor);
+        double maxScale = Math.max(1, getWidth() / Math.max(1, content.minWidth(-1)));
+        double newScale = Math.min(requestedScale.get(), maxScale);
+        effectiveScale.set(newScale);
+        transform.setX(newScale);
+        transform.setY(newScale);
+        content.resizeRelocate(0, 0, getWidth() / newScale, getHeight() / newScale);
     }
 }

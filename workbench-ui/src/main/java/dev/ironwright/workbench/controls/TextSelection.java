@@ -35,27 +35,27 @@ import java.util.Optional;
 public final class TextSelection extends Pane {
 
     /// Texts whose top edges differ by at most this distance are on the same line.
-    private static final double LINE_TOLERANCE = 4;
+    private static final double SAME_LINE_TOLERANCE_PX = 4;
 
     /// A selected character range within one text node.
-    private record Part(Text text, int from, int to) {
+    private record SelectedRange(Text text, int startOffset, int endOffset) {
 
-        private boolean isWhole() {
-            return from == 0 && to == text.getText().length();
+        private boolean coversWholeText() {
+            return startOffset == 0 && endOffset == text.getText().length();
         }
 
         /// Returns the text to copy. If a whole label is selected, this is its full text, even
         /// when the label is shown truncated.
         private String clipboardText() {
-            return text.getParent() instanceof Labeled label && isWhole()
+            return text.getParent() instanceof Labeled label && coversWholeText()
                     ? label.getText()
-                    : text.getText().substring(from, to);
+                    : text.getText().substring(startOffset, endOffset);
         }
     }
 
     private @Nullable Text anchorText;
     private int anchorOffset;
-    private List<Part> selectedRanges = List.of();
+    private List<SelectedRange> selectedRanges = List.of();
 
     /// Creates the transparent layer that highlights the selection above all panes.
     public TextSelection() {
@@ -68,7 +68,7 @@ public final class TextSelection extends Pane {
     public void install(Scene scene) {
         scene.addEventFilter(MouseEvent.MOUSE_PRESSED, this::onMousePressed);
         scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseDragged);
-        scene.addEventFilter(ScrollEvent.ANY, _ -> select(List.of()));
+        scene.addEventFilter(ScrollEvent.ANY, _ -> selectRanges(List.of()));
         scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
@@ -76,45 +76,51 @@ public final class TextSelection extends Pane {
         if (!event.isPrimaryButtonDown()) {
             return;
         }
-        select(List.of());
-        anchorText = selectable(event.getPickResult().getIntersectedNode()).orElse(null);
+        selectRanges(List.of());
+        anchorText = findSelectableText(event.getPickResult().getIntersectedNode()).orElse(null);
         if (anchorText != null) {
             anchorOffset = offsetAt(anchorText, event);
             if (event.getClickCount() == 2) {
-                select(List.of(new Part(anchorText, 0, anchorText.getText().length())));
+                selectRanges(
+                        List.of(new SelectedRange(anchorText, 0, anchorText.getText().length())));
             }
         }
     }
 
     private void onMouseDragged(MouseEvent event) {
-        var from = anchorText;
-        if (from == null || from.getScene() == null || event.getClickCount() > 1) {
+        var anchorNode = anchorText;
+        if (anchorNode == null || anchorNode.getScene() == null || event.getClickCount() > 1) {
             return;
         }
-        var texts = visibleTexts(selectionRoot(from));
-        var point = new Point2D(event.getSceneX(), event.getSceneY());
-        var to =
+        var texts = visibleTexts(selectionRoot(anchorNode));
+        var mousePoint = new Point2D(event.getSceneX(), event.getSceneY());
+        var textUnderMouse =
                 texts.stream()
-                        .min(Comparator.comparingDouble(text -> distance(text, point)))
-                        .orElse(from);
-        int end = offsetAt(to, event);
-        int fromIndex = texts.indexOf(from);
-        int toIndex = texts.indexOf(to);
-        boolean isForwardDrag = fromIndex < toIndex || fromIndex == toIndex && anchorOffset <= end;
-        int firstIndex = Math.min(fromIndex, toIndex);
-        int lastIndex = Math.max(fromIndex, toIndex);
-        var draggedRanges = new ArrayList<Part>();
-        for (int i = Math.max(0, firstIndex); i <= lastIndex; i++) {
+                        .min(Comparator.comparingDouble(text -> weightedDistance(text, mousePoint)))
+                        .orElse(anchorNode);
+        int dragOffset = offsetAt(textUnderMouse, event);
+        int anchorTextIndex = texts.indexOf(anchorNode);
+        int mouseTextIndex = texts.indexOf(textUnderMouse);
+        boolean isForwardDrag =
+                anchorTextIndex < mouseTextIndex
+                        || anchorTextIndex == mouseTextIndex && anchorOffset <= dragOffset;
+        int firstTextIndex = Math.min(anchorTextIndex, mouseTextIndex);
+        int lastTextIndex = Math.max(anchorTextIndex, mouseTextIndex);
+        var draggedRanges = new ArrayList<SelectedRange>();
+        for (int i = Math.max(0, firstTextIndex); i <= lastTextIndex; i++) {
             var text = texts.get(i);
             draggedRanges.add(
-                    new Part(
+                    new SelectedRange(
                             text,
-                            i == firstIndex ? isForwardDrag ? anchorOffset : end : 0,
-                            i == lastIndex
-                                    ? isForwardDrag ? end : anchorOffset
+                            i == firstTextIndex ? isForwardDrag ? anchorOffset : dragOffset : 0,
+                            i == lastTextIndex
+                                    ? isForwardDrag ? dragOffset : anchorOffset
                                     : text.getText().length()));
         }
-        select(draggedRanges.stream().filter(range -> range.from() < range.to()).toList());
+        selectRanges(
+                draggedRanges.stream()
+                        .filter(range -> range.startOffset() < range.endOffset())
+                        .toList());
     }
 
     private void onKeyPressed(KeyEvent event) {
@@ -122,10 +128,10 @@ public final class TextSelection extends Pane {
             return;
         }
         if (event.isShortcutDown() && event.getCode() == KeyCode.C && !selectedRanges.isEmpty()) {
-            CopyField.copy(selectedText());
+            CopyableTextField.copyToClipboard(selectedText());
             event.consume();
         } else {
-            select(List.of());
+            selectRanges(List.of());
         }
     }
 
@@ -133,28 +139,31 @@ public final class TextSelection extends Pane {
     /// others by a line break.
     private String selectedText() {
         var text = new StringBuilder();
-        Bounds last = null;
+        Bounds previousBounds = null;
         for (var range : selectedRanges) {
             var bounds = sceneBounds(range.text());
-            if (last != null) {
-                text.append(bounds.getMinY() - last.getMinY() > LINE_TOLERANCE ? "\n" : " ");
+            if (previousBounds != null) {
+                text.append(
+                        bounds.getMinY() - previousBounds.getMinY() > SAME_LINE_TOLERANCE_PX
+                                ? "\n"
+                                : " ");
             }
             text.append(range.clipboardText().strip());
-            last = bounds;
+            previousBounds = bounds;
         }
         return text.toString();
     }
 
-    private void select(List<Part> newRanges) {
+    private void selectRanges(List<SelectedRange> newRanges) {
         if (newRanges.isEmpty() && selectedRanges.isEmpty()) {
             return;
         }
         selectedRanges = newRanges;
-        getChildren().setAll(selectedRanges.stream().map(this::highlight).toList());
+        getChildren().setAll(selectedRanges.stream().map(this::createHighlight).toList());
     }
 
-    private Path highlight(Part range) {
-        var path = new Path(range.text().rangeShape(range.from(), range.to()));
+    private Path createHighlight(SelectedRange range) {
+        var path = new Path(range.text().rangeShape(range.startOffset(), range.endOffset()));
         path.getStyleClass().add("text-selected");
         try {
             path.getTransforms()
@@ -175,7 +184,7 @@ public final class TextSelection extends Pane {
 
     /// Returns the distance from a point to a text node, weighted so that the vertical
     /// distance dominates.
-    private static double distance(Text text, Point2D point) {
+    private static double weightedDistance(Text text, Point2D point) {
         var bounds = sceneBounds(text);
         double dy =
                 Math.max(
@@ -192,7 +201,7 @@ public final class TextSelection extends Pane {
         return text.localToScene(text.getLayoutBounds());
     }
 
-    private static Optional<Text> selectable(@Nullable Node node) {
+    private static Optional<Text> findSelectableText(@Nullable Node node) {
         for (var ancestor = node; ancestor != null; ancestor = ancestor.getParent()) {
             if (ancestor instanceof TextInputControl
                     || ancestor instanceof ButtonBase
@@ -225,19 +234,19 @@ public final class TextSelection extends Pane {
     /// Returns the visible text nodes in a pane, in reading order.
     private static List<Text> visibleTexts(Parent pane) {
         var texts = new ArrayList<Text>();
-        collect(pane, texts);
-        texts.sort((first, second) -> {
-            var a = sceneBounds(first);
-            var b = sceneBounds(second);
-            double dy = a.getMinY() - b.getMinY();
-            return Math.abs(dy) > LINE_TOLERANCE
+        collectVisibleTexts(pane, texts);
+        texts.sort((firstText, secondText) -> {
+            var firstBounds = sceneBounds(firstText);
+            var secondBounds = sceneBounds(secondText);
+            double dy = firstBounds.getMinY() - secondBounds.getMinY();
+            return Math.abs(dy) > SAME_LINE_TOLERANCE_PX
                     ? Double.compare(dy, 0)
-                    : Double.compare(a.getMinX(), b.getMinX());
+                    : Double.compare(firstBounds.getMinX(), secondBounds.getMinX());
         });
         return texts;
     }
 
-    private static void collect(Node node, List<Text> into) {
+    private static void collectVisibleTexts(Node node, List<Text> collectedTexts) {
         if (!node.isVisible()
                 || node instanceof ButtonBase
                 || node instanceof ComboBoxBase<?>
@@ -245,9 +254,10 @@ public final class TextSelection extends Pane {
             return;
         }
         if (node instanceof Text text && !text.getText().isEmpty() && !isIcon(text)) {
-            into.add(text);
+            collectedTexts.add(text);
         } else if (node instanceof Parent parent) {
-            parent.getChildrenUnmodifiable().forEach(child -> collect(child, into));
+            parent.getChildrenUnmodifiable()
+                    .forEach(child -> collectVisibleTexts(child, collectedTexts));
         }
     }
 

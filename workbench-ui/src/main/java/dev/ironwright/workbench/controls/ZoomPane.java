@@ -54,58 +54,65 @@ public final class ZoomPane extends ScrollPane {
     }
 
     /// Shows a drawing at an automatically chosen scale.
-    public void show(Region next) {
-        drawing = next;
-        drawingContainer.getChildren().setAll(new Group(next));
+    public void showDrawing(Region newDrawing) {
+        drawing = newDrawing;
+        drawingContainer.getChildren().setAll(new Group(newDrawing));
         applyAutoFit();
     }
 
     /// Replaces the drawing, keeping the scale if the user has zoomed.
-    public void replace(Region next) {
-        next.setScaleX(drawing.getScaleX());
-        next.setScaleY(drawing.getScaleY());
-        drawing = next;
-        drawingContainer.getChildren().setAll(new Group(next));
+    public void replaceDrawing(Region newDrawing) {
+        newDrawing.setScaleX(drawing.getScaleX());
+        newDrawing.setScaleY(drawing.getScaleY());
+        drawing = newDrawing;
+        drawingContainer.getChildren().setAll(new Group(newDrawing));
         if (autoFit) {
             applyAutoFit();
         }
     }
 
     /// Scrolls to this part of the drawing, unless it is in sight.
-    public void reveal(Bounds targetBounds) {
-        Panes.afterLayout(
+    public void scrollToBounds(Bounds targetBounds) {
+        Panes.runAfterLayout(
                 this,
                 () -> {
-                    var target = drawingContainer.sceneToLocal(drawing.localToScene(targetBounds));
+                    var boundsInContainer =
+                            drawingContainer.sceneToLocal(drawing.localToScene(targetBounds));
                     var viewport = getViewportBounds();
                     setHvalue(
-                            scrollValueShowing(
+                            scrollValueToReveal(
                                     getHvalue(),
-                                    target.getMinX(),
-                                    target.getMaxX(),
+                                    boundsInContainer.getMinX(),
+                                    boundsInContainer.getMaxX(),
                                     viewport.getWidth(),
                                     drawingContainer.getWidth()));
                     setVvalue(
-                            scrollValueShowing(
+                            scrollValueToReveal(
                                     getVvalue(),
-                                    target.getMinY(),
-                                    target.getMaxY(),
+                                    boundsInContainer.getMinY(),
+                                    boundsInContainer.getMaxY(),
                                     viewport.getHeight(),
                                     drawingContainer.getHeight()));
                 });
     }
 
-    private static double scrollValueShowing(
-            double value, double from, double to, double viewport, double contentSize) {
-        double scrollableSize = contentSize - viewport;
+    private static double scrollValueToReveal(
+            double scrollValue,
+            double targetStart,
+            double targetEnd,
+            double viewportSize,
+            double contentSize) {
+        double scrollableSize = contentSize - viewportSize;
         if (scrollableSize <= 0) {
-            return value;
+            return scrollValue;
         }
-        double start = value * scrollableSize;
-        boolean visible = from >= start && to <= start + viewport;
-        return visible
-                ? value
-                : Math.clamp(((from + to) / 2 - viewport / 2) / scrollableSize, 0, 1);
+        double viewportStart = scrollValue * scrollableSize;
+        boolean isTargetVisible =
+                targetStart >= viewportStart && targetEnd <= viewportStart + viewportSize;
+        return isTargetVisible
+                ? scrollValue
+                : Math.clamp(
+                        ((targetStart + targetEnd) / 2 - viewportSize / 2) / scrollableSize, 0, 1);
     }
 
     public void zoomIn() {
@@ -117,14 +124,14 @@ public final class ZoomPane extends ScrollPane {
     }
 
     /// Zooms so that the whole drawing is visible.
-    public void fit() {
+    public void zoomToFit() {
         autoFit = false;
-        scale(Math.clamp(scaleToFit(), MIN_SCALE, maxAutoScale));
+        setDrawingScale(Math.clamp(scaleToFit(), MIN_SCALE, maxAutoScale));
     }
 
     private void applyAutoFit() {
         autoFit = true;
-        scale(Math.clamp(scaleToFit(), minAutoScale, maxAutoScale));
+        setDrawingScale(Math.clamp(scaleToFit(), minAutoScale, maxAutoScale));
     }
 
     private double scaleToFit() {
@@ -134,13 +141,13 @@ public final class ZoomPane extends ScrollPane {
                 viewport.getHeight() / Math.max(1, drawing.getMinHeight()));
     }
 
-    private void zoom(double factor) {
+    private void zoom(double zoomFactor) {
         autoFit = false;
-        scale(Math.clamp(drawing.getScaleX() * factor, MIN_SCALE, MAX_SCALE));
+        setDrawingScale(Math.clamp(drawing.getScaleX() * zoomFactor, MIN_SCALE, MAX_SCALE));
     }
 
-    private void scale(double factor) {
-        drawing.setScaleX(factor);
-        drawing.setScaleY(factor);
+    private void setDrawingScale(double scale) {
+        drawing.setScaleX(scale);
+        drawing.setScaleY(scale);
     }
 }

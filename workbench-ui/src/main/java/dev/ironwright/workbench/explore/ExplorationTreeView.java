@@ -30,77 +30,84 @@ import java.util.Set;
 /// Displays the tree of visited states, indenting only at branches. A click jumps to a state.
 final class ExplorationTreeView extends VBox {
 
-    private final ExploreViewModel model;
-    private final TreeView<ExplorationNode> tree = new TreeView<>(new TreeItem<>());
-    private final Map<ExplorationNode, TreeItem<ExplorationNode>> items = new HashMap<>();
-    private final Set<ExplorationNode> path = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final ExploreViewModel viewModel;
+    private final TreeView<ExplorationNode> treeView = new TreeView<>(new TreeItem<>());
+    private final Map<ExplorationNode, TreeItem<ExplorationNode>> treeItemsByNode = new HashMap<>();
+    private final Set<ExplorationNode> nodesOnPath =
+            Collections.newSetFromMap(new IdentityHashMap<>());
     private int shownNodeCount;
 
-    ExplorationTreeView(ExploreViewModel model) {
-        this.model = model;
+    ExplorationTreeView(ExploreViewModel viewModel) {
+        this.viewModel = viewModel;
         getStyleClass().add("visits");
-        tree.setShowRoot(false);
-        tree.getStyleClass().addAll("visit-tree");
-        tree.setAccessibleText("Visited");
-        tree.setCellFactory(_ -> new ExplorationNodeCell(model, path));
-        tree.setOnMouseClicked(event -> {
+        treeView.setShowRoot(false);
+        treeView.getStyleClass().addAll("visit-tree");
+        treeView.setAccessibleText("Visited");
+        treeView.setCellFactory(_ -> new ExplorationNodeCell(viewModel, nodesOnPath));
+        treeView.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY && !event.isShortcutDown()) {
-                goToSelected();
+                goToSelectedNode();
             }
         });
-        tree.addEventHandler(
+        treeView.addEventHandler(
                 KeyEvent.KEY_PRESSED,
                 event -> {
                     if (event.getCode() == KeyCode.ENTER) {
-                        goToSelected();
+                        goToSelectedNode();
                         event.consume();
                     } else if (event.getCode() == KeyCode.DELETE) {
-                        removeSelected();
+                        removeSelectedBranch();
                         event.consume();
                     }
                 });
-        VBox.setVgrow(tree, Priority.ALWAYS);
-        getChildren().addAll(header(), tree);
-        model.positionVersionProperty().subscribe(_ -> syncWithModel());
-        model.annotationVersionProperty().subscribe(_ -> refreshCells());
-        model.inspection().comparedProperty().subscribe(tree::refresh);
+        VBox.setVgrow(treeView, Priority.ALWAYS);
+        getChildren().addAll(createHeader(), treeView);
+        viewModel.positionChangeCountProperty().subscribe(_ -> syncWithModel());
+        viewModel.annotationChangeCountProperty().subscribe(_ -> refreshCells());
+        viewModel.inspection().comparedNodeProperty().subscribe(treeView::refresh);
     }
 
-    private HBox header() {
-        var count = new Label();
-        count.getStyleClass().add("badge-quiet");
-        model.positionVersionProperty()
+    private HBox createHeader() {
+        var countLabel = new Label();
+        countLabel.getStyleClass().add("badge-quiet");
+        viewModel
+                .positionChangeCountProperty()
                 .subscribe(_ ->
-                        count.setText(
-                                model.tree()
-                                        .map(current -> stateCountText(current.count()))
+                        countLabel.setText(
+                                viewModel
+                                        .explorationTree()
+                                        .map(currentTree -> stateCountText(currentTree.nodeCount()))
                                         .orElse("")));
-        var remove =
-                Buttons.icon(
+        var removeButton =
+                Buttons.iconButton(
                         Feather.TRASH_2,
                         "Remove the selected state and its descendants (Delete)."
                                 + " Ctrl+Z restores them.",
-                        this::removeSelected);
-        remove.setId("remove-branch");
-        var pin =
-                Buttons.icon(
+                        this::removeSelectedBranch);
+        removeButton.setId("remove-branch");
+        var pinButton =
+                Buttons.iconButton(
                         Feather.COLUMNS,
                         "Pin this state, then select another to see their difference. Ctrl+click"
                                 + " pins any state.",
                         () ->
-                                model.inspection()
-                                        .compareWith(model.tree().map(ExplorationTree::current)));
-        pin.setId("compare-branches");
+                                viewModel
+                                        .inspection()
+                                        .compareWith(
+                                                viewModel
+                                                        .explorationTree()
+                                                        .map(ExplorationTree::currentNode)));
+        pinButton.setId("compare-branches");
         var header =
                 new HBox(
-                        Panes.heading("Visited"),
-                        count,
+                        Panes.headingLabel("Visited"),
+                        countLabel,
                         Panes.spacer(),
-                        pin,
-                        remove,
-                        Buttons.icon(
+                        pinButton,
+                        removeButton,
+                        Buttons.iconButton(
                                 Feather.CHEVRONS_DOWN, "Expand all branches", () -> expandAll()),
-                        Buttons.icon(
+                        Buttons.iconButton(
                                 Feather.CHEVRONS_UP,
                                 "Collapse other branches",
                                 () -> collapseOtherBranches()));
@@ -109,115 +116,126 @@ final class ExplorationTreeView extends VBox {
         return header;
     }
 
-    private static String stateCountText(int count) {
-        return count == 1 ? "1 state" : "%,d states".formatted(count);
+    private static String stateCountText(int stateCount) {
+        return stateCount == 1 ? "1 state" : "%,d states".formatted(stateCount);
     }
 
-    private void goToSelected() {
-        var selected = tree.getSelectionModel().getSelectedItem();
-        if (selected != null && selected.getValue() != null) {
-            model.moveTo(selected.getValue());
+    private void goToSelectedNode() {
+        var selectedItem = treeView.getSelectionModel().getSelectedItem();
+        if (selectedItem != null && selectedItem.getValue() != null) {
+            viewModel.moveTo(selectedItem.getValue());
         }
     }
 
-    private void removeSelected() {
-        var selected = tree.getSelectionModel().getSelectedItem();
-        if (selected != null && selected.getValue() != null) {
-            model.remove(selected.getValue());
+    private void removeSelectedBranch() {
+        var selectedItem = treeView.getSelectionModel().getSelectedItem();
+        if (selectedItem != null && selectedItem.getValue() != null) {
+            viewModel.removeBranch(selectedItem.getValue());
         }
     }
 
     private void syncWithModel() {
-        path.clear();
-        var exploration = model.tree();
-        exploration.ifPresent(current -> path.addAll(current.path()));
-        int count = exploration.map(ExplorationTree::count).orElse(0);
-        if (count != shownNodeCount
-                || count > 0 && items.isEmpty()
-                || lacksCurrentNode(exploration)) {
-            shownNodeCount = count;
-            rebuild(exploration);
+        nodesOnPath.clear();
+        var explorationTree = viewModel.explorationTree();
+        explorationTree.ifPresent(currentTree -> nodesOnPath.addAll(currentTree.activePath()));
+        int nodeCount = explorationTree.map(ExplorationTree::nodeCount).orElse(0);
+        if (nodeCount != shownNodeCount
+                || nodeCount > 0 && treeItemsByNode.isEmpty()
+                || lacksCurrentNode(explorationTree)) {
+            shownNodeCount = nodeCount;
+            rebuildTreeItems(explorationTree);
         }
-        tree.refresh();
-        exploration
-                .map(ExplorationTree::current)
-                .map(items::get)
+        treeView.refresh();
+        explorationTree
+                .map(ExplorationTree::currentNode)
+                .map(treeItemsByNode::get)
                 .ifPresent(this::expandAndScrollTo);
     }
 
     /// Redraws the cells after claim results or notes change, keeping the current state
     /// visible.
     private void refreshCells() {
-        tree.refresh();
-        model.tree()
-                .map(ExplorationTree::current)
-                .map(items::get)
+        treeView.refresh();
+        viewModel
+                .explorationTree()
+                .map(ExplorationTree::currentNode)
+                .map(treeItemsByNode::get)
                 .ifPresent(this::expandAndScrollTo);
     }
 
-    private boolean lacksCurrentNode(Optional<ExplorationTree> exploration) {
-        return exploration.filter(current -> !items.containsKey(current.current())).isPresent();
+    private boolean lacksCurrentNode(Optional<ExplorationTree> explorationTree) {
+        return explorationTree
+                .filter(currentTree -> !treeItemsByNode.containsKey(currentTree.currentNode()))
+                .isPresent();
     }
 
-    private void rebuild(Optional<ExplorationTree> exploration) {
+    private void rebuildTreeItems(Optional<ExplorationTree> explorationTree) {
         var collapsedByNode = new HashMap<ExplorationNode, Boolean>();
-        items.forEach((node, item) -> collapsedByNode.put(node, !item.isExpanded()));
-        items.clear();
-        var roots = exploration.map(ExplorationTree::roots).orElse(List.of());
-        tree.getRoot().getChildren().setAll(roots.stream().map(this::subtreeItem).toList());
-        items.forEach((node, item) -> item.setExpanded(!collapsedByNode.getOrDefault(node, false)));
+        treeItemsByNode.forEach(
+                (node, treeItem) -> collapsedByNode.put(node, !treeItem.isExpanded()));
+        treeItemsByNode.clear();
+        var roots = explorationTree.map(ExplorationTree::roots).orElse(List.of());
+        treeView.getRoot()
+                .getChildren()
+                .setAll(roots.stream().map(this::createSubtreeItem).toList());
+        treeItemsByNode.forEach((node, treeItem) ->
+                treeItem.setExpanded(!collapsedByNode.getOrDefault(node, false)));
     }
 
     /// Creates the tree item for a node and its descendants. A run of states without branching
     /// is shown as a flat list, so the indentation grows only where the exploration branches.
-    private TreeItem<ExplorationNode> subtreeItem(ExplorationNode node) {
-        var item = item(node);
-        var last = node;
-        var lastItem = item;
-        while (last.children().size() == 1) {
-            last = last.children().getFirst();
-            lastItem = item(last);
-            item.getChildren().add(lastItem);
+    private TreeItem<ExplorationNode> createSubtreeItem(ExplorationNode node) {
+        var treeItem = createTreeItem(node);
+        var lastNode = node;
+        var lastItem = treeItem;
+        while (lastNode.children().size() == 1) {
+            lastNode = lastNode.children().getFirst();
+            lastItem = createTreeItem(lastNode);
+            treeItem.getChildren().add(lastItem);
         }
-        for (var branch : last.children()) {
-            lastItem.getChildren().add(subtreeItem(branch));
+        for (var branch : lastNode.children()) {
+            lastItem.getChildren().add(createSubtreeItem(branch));
         }
-        return item;
+        return treeItem;
     }
 
-    private TreeItem<ExplorationNode> item(ExplorationNode node) {
-        var item = new TreeItem<>(node);
-        items.put(node, item);
-        return item;
+    private TreeItem<ExplorationNode> createTreeItem(ExplorationNode node) {
+        var treeItem = new TreeItem<>(node);
+        treeItemsByNode.put(node, treeItem);
+        return treeItem;
     }
 
-    private void expandAndScrollTo(TreeItem<ExplorationNode> item) {
-        for (var ancestor = item.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+    private void expandAndScrollTo(TreeItem<ExplorationNode> treeItem) {
+        for (var ancestor = treeItem.getParent();
+                ancestor != null;
+                ancestor = ancestor.getParent()) {
             ancestor.setExpanded(true);
         }
-        tree.getSelectionModel().select(item);
+        treeView.getSelectionModel().select(treeItem);
         // Scroll twice, because the panes above may grow in between.
-        Panes.afterLayout(
-                tree,
+        Panes.runAfterLayout(
+                treeView,
                 () -> {
-                    scrollTo(item);
-                    Panes.afterLayout(tree, () -> scrollTo(item));
+                    scrollTo(treeItem);
+                    Panes.runAfterLayout(treeView, () -> scrollTo(treeItem));
                 });
     }
 
     /// Scrolls as little as possible to show an item.
-    private void scrollTo(TreeItem<ExplorationNode> item) {
-        int row = tree.getRow(item);
-        if (row >= 0 && tree.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
-            flow.scrollTo(row);
+    private void scrollTo(TreeItem<ExplorationNode> treeItem) {
+        int rowIndex = treeView.getRow(treeItem);
+        if (rowIndex >= 0
+                && treeView.lookup(".virtual-flow") instanceof VirtualFlow<?> virtualFlow) {
+            virtualFlow.scrollTo(rowIndex);
         }
     }
 
     private void expandAll() {
-        items.values().forEach(item -> item.setExpanded(true));
+        treeItemsByNode.values().forEach(treeItem -> treeItem.setExpanded(true));
     }
 
     private void collapseOtherBranches() {
-        items.forEach((node, item) -> item.setExpanded(path.contains(node)));
+        treeItemsByNode.forEach(
+                (node, treeItem) -> treeItem.setExpanded(nodesOnPath.contains(node)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
+import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 
 import javafx.beans.value.ObservableValue;
 
@@ -9,14 +9,14 @@ import java.util.List;
 
 /// The callbacks and diagrams that the main window supplies to the Explore page.
 ///
-/// @param outdated whether the model or bounds have changed since the exploration began
-/// @param restart restarts with the current model
-/// @param replay replays the explored steps against the current model
-/// @param searchFromHere searches exhaustively from the current state
-/// @param diagrams alternatives to the sequence diagram
+/// @param isModelOutdated whether the model or bounds have changed since the exploration began
+/// @param onRestart restarts with the current model
+/// @param onReplay replays the explored steps against the current model
+/// @param searchFromHereCommand searches exhaustively from the current state
+/// @param alternativeDiagrams alternatives to the sequence diagram
 public record ExploreContext(
-        ObservableValue<Boolean> outdated,
-        Runnable restart,
-        Runnable replay,
-        Command searchFromHere,
-        List<Diagram> diagrams) {}
+        ObservableValue<Boolean> isModelOutdated,
+        Runnable onRestart,
+        Runnable onReplay,
+        Command searchFromHereCommand,
+        List<Diagram> alternativeDiagrams) {}

@@ -1,15 +1,15 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.scenario.Line;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.ShortestPathViewModel.State;
+import dev.ironwright.workbench.explore.ShortestPathViewModel.SearchStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.services.Exploration.ClaimResults;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.value.ObservableValue;
@@ -38,176 +38,200 @@ final class ExploreStatusView extends VBox {
     /// A text shorter than this is never truncated.
     private static final int MAX_UNTRUNCATED_LENGTH = 60;
 
-    private final ExploreViewModel model;
-    private final ObservableValue<Boolean> outdated;
+    private final ExploreViewModel viewModel;
+    private final ObservableValue<Boolean> isModelOutdated;
     private final Runnable onRestart;
     private final Runnable onReplay;
 
-    /// @param outdated whether the model or bounds have changed since the exploration began
+    /// @param isModelOutdated whether the model or bounds have changed since the exploration began
     /// @param onRestart restarts with the current model
     /// @param onReplay replays the explored steps against the current model
     ExploreStatusView(
-            ExploreViewModel model,
-            ObservableValue<Boolean> outdated,
+            ExploreViewModel viewModel,
+            ObservableValue<Boolean> isModelOutdated,
             Runnable onRestart,
             Runnable onReplay) {
-        this.model = model;
-        this.outdated = outdated;
+        this.viewModel = viewModel;
+        this.isModelOutdated = isModelOutdated;
         this.onRestart = onRestart;
         this.onReplay = onReplay;
-        outdated.subscribe(_ -> refresh());
+        isModelOutdated.subscribe(_ -> refresh());
         getStyleClass().add("standing");
         setMinHeight(USE_PREF_SIZE);
-        model.bugHuntProperty().subscribe(_ -> refresh());
-        model.positionVersionProperty().subscribe(_ -> refresh());
-        model.annotationVersionProperty().subscribe(_ -> refresh());
-        model.problemProperty().subscribe(_ -> refresh());
-        model.shortestPath().stateProperty().subscribe(_ -> refresh());
-        model.playback().resultProperty().subscribe(_ -> refresh());
-        model.playback().runningProperty().subscribe(_ -> refresh());
-        model.scenario().questions().openedProperty().subscribe(_ -> refresh());
-        model.scenario().messageProperty().subscribe(_ -> refresh());
-        model.scenario().titleProperty().subscribe(_ -> refresh());
-        model.scenario().descriptionProperty().subscribe(_ -> refresh());
+        viewModel.bugHuntModeProperty().subscribe(_ -> refresh());
+        viewModel.positionChangeCountProperty().subscribe(_ -> refresh());
+        viewModel.annotationChangeCountProperty().subscribe(_ -> refresh());
+        viewModel.errorMessageProperty().subscribe(_ -> refresh());
+        viewModel.shortestPath().searchStatusProperty().subscribe(_ -> refresh());
+        viewModel.playback().resultMessageProperty().subscribe(_ -> refresh());
+        viewModel.playback().schedulerRunningProperty().subscribe(_ -> refresh());
+        viewModel.scenario().questions().openedScenarioProperty().subscribe(_ -> refresh());
+        viewModel.scenario().statusMessageProperty().subscribe(_ -> refresh());
+        viewModel.scenario().titleProperty().subscribe(_ -> refresh());
+        viewModel.scenario().descriptionProperty().subscribe(_ -> refresh());
     }
 
     private void refresh() {
-        var lines = new ArrayList<Node>();
-        addMessage(lines, model.problemProperty().get(), Feather.ALERT_TRIANGLE, "standing-bad");
-        if (outdated.getValue() && !model.presentingProperty().get()) {
-            var line =
-                    line(Feather.EDIT_3, "The model or its bounds have changed.", "standing-told");
-            var restart = Buttons.link("Restart", onRestart);
-            restart.setId("explore-anew");
-            var replayLink = Buttons.link("Replay my steps", onReplay);
-            replayLink.setId("explore-replay");
-            line.getChildren().addAll(replayLink, restart);
-            lines.add(line);
-        }
-        model.explorations()
-                .previousExploration()
-                .filter(_ -> !model.presentingProperty().get())
-                .ifPresent(previous -> lines.add(previousExplorationLine(previous)));
-        if (model.bugHuntProperty().get()) {
-            lines.add(line(Feather.CROSSHAIR, BUG_HUNT_HINT, "standing-told"));
-        }
-        addSearchStatus(lines);
-        addMessage(lines, model.playback().resultProperty().get(), Feather.INFO, "standing-told");
+        var statusRows = new ArrayList<Node>();
         addMessage(
-                lines,
-                model.scenario().messageProperty().get(),
+                statusRows,
+                viewModel.errorMessageProperty().get(),
+                Feather.ALERT_TRIANGLE,
+                "standing-bad");
+        if (isModelOutdated.getValue() && !viewModel.presentationModeProperty().get()) {
+            var statusRow =
+                    createStatusRow(
+                            Feather.EDIT_3,
+                            "The model or its bounds have changed.",
+                            "standing-told");
+            var restartLink = Buttons.linkButton("Restart", onRestart);
+            restartLink.setId("explore-anew");
+            var replayLink = Buttons.linkButton("Replay my steps", onReplay);
+            replayLink.setId("explore-replay");
+            statusRow.getChildren().addAll(replayLink, restartLink);
+            statusRows.add(statusRow);
+        }
+        viewModel
+                .explorationHistory()
+                .previousExploration()
+                .filter(_ -> !viewModel.presentationModeProperty().get())
+                .ifPresent(previousLocation ->
+                        statusRows.add(previousExplorationRow(previousLocation)));
+        if (viewModel.bugHuntModeProperty().get()) {
+            statusRows.add(createStatusRow(Feather.CROSSHAIR, BUG_HUNT_HINT, "standing-told"));
+        }
+        addSearchStatus(statusRows);
+        addMessage(
+                statusRows,
+                viewModel.playback().resultMessageProperty().get(),
+                Feather.INFO,
+                "standing-told");
+        addMessage(
+                statusRows,
+                viewModel.scenario().statusMessageProperty().get(),
                 Feather.BOOK_OPEN,
                 "standing-told");
-        model.tree()
-                .map(ExplorationTree::current)
-                .ifPresent(current -> addStateDetails(lines, current));
-        getChildren().setAll(lines);
-        Panes.show(this, !lines.isEmpty());
+        viewModel
+                .explorationTree()
+                .map(ExplorationTree::currentNode)
+                .ifPresent(currentNode -> addStateDetails(statusRows, currentNode));
+        getChildren().setAll(statusRows);
+        Panes.setShown(this, !statusRows.isEmpty());
     }
 
-    private HBox previousExplorationLine(ExplorationHistory.Location previous) {
-        var name = previous.session().subject().name();
-        var line =
-                line(
+    private HBox previousExplorationRow(ExplorationHistory.Location previousLocation) {
+        var modelName = previousLocation.session().configuredModel().name();
+        var statusRow =
+                createStatusRow(
                         Feather.LAYERS,
                         "Your previous exploration is still available: %s, %,d states."
-                                .formatted(name, previous.session().tree().count()),
+                                .formatted(
+                                        modelName, previousLocation.session().tree().nodeCount()),
                         "standing-told");
-        var back = Buttons.link("Switch back", () -> model.restorePosition(previous));
-        back.setId("back-to-exploration");
-        line.getChildren().add(back);
-        return line;
+        var switchBackLink =
+                Buttons.linkButton(
+                        "Switch back", () -> viewModel.restorePosition(previousLocation));
+        switchBackLink.setId("back-to-exploration");
+        statusRow.getChildren().add(switchBackLink);
+        return statusRow;
     }
 
-    private static void addMessage(List<Node> lines, String text, Feather icon, String styleClass) {
+    private static void addMessage(
+            List<Node> statusRows, String text, Feather icon, String styleClass) {
         if (!text.isEmpty()) {
-            lines.add(line(icon, text, styleClass));
+            statusRows.add(createStatusRow(icon, text, styleClass));
         }
     }
 
-    private void addSearchStatus(List<Node> lines) {
-        switch (model.shortestPath().stateProperty().get()) {
-            case State.Idle _ -> {}
-            case State.Searching(var target, var census) -> {
-                var statistics =
-                        census.map(it ->
+    private void addSearchStatus(List<Node> statusRows) {
+        switch (viewModel.shortestPath().searchStatusProperty().get()) {
+            case SearchStatus.Idle _ -> {}
+            case SearchStatus.Searching(var searchTarget, var searchStatistics) -> {
+                var statisticsText =
+                        searchStatistics
+                                .map(it ->
                                         ": %,d states, depth %d"
                                                 .formatted(it.distinct(), it.depth()))
                                 .orElse("");
-                var text =
-                        label(
+                var statusText =
+                        wrappingLabel(
                                 "Searching for the nearest state where %s%s"
                                         .formatted(
-                                                ShortestPathViewModel.describe(target),
-                                                statistics));
-                HBox.setHgrow(text, Priority.ALWAYS);
+                                                ShortestPathViewModel.describeTarget(searchTarget),
+                                                statisticsText));
+                HBox.setHgrow(statusText, Priority.ALWAYS);
                 var spinner = new ProgressIndicator();
                 spinner.setMaxSize(16, 16);
                 spinner.setMinSize(16, 16);
-                var cancel = Buttons.link("Cancel", model.shortestPath()::cancel);
-                cancel.setId("cancel-way");
-                lines.add(styled(new HBox(10, spinner, text, cancel), "standing-told"));
+                var cancelLink = Buttons.linkButton("Cancel", viewModel.shortestPath()::cancel);
+                cancelLink.setId("cancel-way");
+                statusRows.add(
+                        withRowStyle(
+                                new HBox(10, spinner, statusText, cancelLink), "standing-told"));
             }
-            case State.Finished(var text, var succeeded) ->
-                    lines.add(
-                            line(
+            case SearchStatus.Finished(var statusText, var succeeded) ->
+                    statusRows.add(
+                            createStatusRow(
                                     succeeded ? Feather.FAST_FORWARD : Feather.SLASH,
-                                    text,
+                                    statusText,
                                     "standing-told"));
         }
     }
 
-    private void addStateDetails(List<Node> lines, ExplorationNode current) {
-        boolean presenting = model.presentingProperty().get();
-        var resultLine = addClaimResults(lines, current);
-        if (presenting
-                && !current.outOfBounds()
-                && resultLine.getStyleClass().contains("standing-calm")) {
-            lines.remove(resultLine);
+    private void addStateDetails(List<Node> statusRows, ExplorationNode currentNode) {
+        boolean isPresenting = viewModel.presentationModeProperty().get();
+        var claimResultRow = addClaimResults(statusRows, currentNode);
+        if (isPresenting
+                && !currentNode.isOutOfBounds()
+                && claimResultRow.getStyleClass().contains("standing-calm")) {
+            statusRows.remove(claimResultRow);
         }
-        current.pathFromRoot().stream()
+        currentNode.pathFromRoot().stream()
                 .filter(node ->
-                        node.outOfBounds()
+                        node.isOutOfBounds()
                                 || node.claimResults()
                                         .filter(it -> !it.satisfiesConstraints())
                                         .isPresent())
                 .findFirst()
-                .ifPresent(first -> {
+                .ifPresent(firstOutOfBoundsNode -> {
                     var label =
                             new Label(
                                     "Outside the checked bounds since state "
-                                            + TraceTree.number(first.depth()),
+                                            + TraceTree.displayNumber(firstOutOfBoundsNode.depth()),
                                     Icons.of(Feather.EXTERNAL_LINK));
                     label.setId("outside-bounds");
                     label.setMinWidth(USE_PREF_SIZE);
-                    resultLine.getChildren().addAll(Panes.spacer(), label);
+                    claimResultRow.getChildren().addAll(Panes.spacer(), label);
                 });
-        model.scenario()
+        viewModel
+                .scenario()
                 .questions()
-                .lastAnswered()
-                .filter(it -> presenting && current.depth() <= it.position())
+                .lastAnsweredQuestion()
+                .filter(it -> isPresenting && currentNode.depth() <= it.stepCount())
                 .ifPresent(it ->
                         addMessage(
-                                lines,
+                                statusRows,
                                 "Answer: in state %d, %s is %s."
                                         .formatted(
-                                                TraceTree.number(it.position()),
-                                                it.line().place(),
+                                                TraceTree.displayNumber(it.stepCount()),
+                                                it.line().valuePath(),
                                                 it.line().answer().orElseThrow()),
                                 Feather.CHECK_CIRCLE,
                                 "standing-good"));
-        if (current.parent().isEmpty()) {
-            addMessage(lines, introduction(), Feather.BOOK_OPEN, "standing-note");
+        if (currentNode.parent().isEmpty()) {
+            addMessage(statusRows, scenarioIntroduction(), Feather.BOOK_OPEN, "standing-note");
         }
-        current.droppedBranches()
-                .forEach(text -> addMessage(lines, text, Feather.SLASH, "standing-told"));
-        var annotations = current.annotations();
+        currentNode
+                .droppedBranchMessages()
+                .forEach(text -> addMessage(statusRows, text, Feather.SLASH, "standing-told"));
+        var annotations = currentNode.annotations();
         for (int i = 0; i < annotations.size(); i++) {
-            boolean isPrompt =
-                    i + 1 < annotations.size() && annotations.get(i + 1) instanceof Line.Ask;
-            if (annotations.get(i) instanceof Line.Note note && !isPrompt) {
+            boolean isQuestionPrompt =
+                    i + 1 < annotations.size()
+                            && annotations.get(i + 1) instanceof ScenarioLine.QuestionLine;
+            if (annotations.get(i) instanceof ScenarioLine.NoteLine note && !isQuestionPrompt) {
                 addMessage(
-                        lines,
+                        statusRows,
                         note.text().replaceAll("(?<!\n)\n(?!\n)", " "),
                         Feather.MESSAGE_SQUARE,
                         "standing-note");
@@ -217,86 +241,96 @@ final class ExploreStatusView extends VBox {
 
     /// Appends status lines that report the claims violated and the goals reached in the
     /// current state. Returns the last line appended.
-    private HBox addClaimResults(List<Node> lines, ExplorationNode current) {
-        if (current.claimResults().isEmpty()
-                || model.playback().runningProperty().get()
-                        && !model.playback().playingProperty().get()) {
-            lines.add(line(Feather.MORE_HORIZONTAL, "Checking claims…", "standing-calm"));
+    private HBox addClaimResults(List<Node> statusRows, ExplorationNode currentNode) {
+        if (currentNode.claimResults().isEmpty()
+                || viewModel.playback().schedulerRunningProperty().get()
+                        && !viewModel.playback().playingProperty().get()) {
+            statusRows.add(
+                    createStatusRow(Feather.MORE_HORIZONTAL, "Checking claims…", "standing-calm"));
         } else {
-            var results = current.claimResults().get();
-            addViolations(lines, results);
-            if (!results.goals().isEmpty()) {
-                var line =
-                        line(
+            var claimResults = currentNode.claimResults().get();
+            addViolations(statusRows, claimResults);
+            if (!claimResults.reachedGoals().isEmpty()) {
+                var statusRow =
+                        createStatusRow(
                                 Feather.FLAG,
-                                "Goals reached: " + String.join(", ", results.goals()),
+                                "Goals reached: " + String.join(", ", claimResults.reachedGoals()),
                                 "standing-good");
-                var names = (Label) line.getChildren().getLast();
-                names.setWrapText(false);
-                Buttons.setHelp(names, names.getText());
-                lines.add(line);
-            } else if (results.violations().isEmpty()) {
-                lines.add(line(Feather.CHECK, noViolationMessage(results), "standing-calm"));
+                var goalsLabel = (Label) statusRow.getChildren().getLast();
+                goalsLabel.setWrapText(false);
+                Buttons.setHelpText(goalsLabel, goalsLabel.getText());
+                statusRows.add(statusRow);
+            } else if (claimResults.violations().isEmpty()) {
+                statusRows.add(
+                        createStatusRow(
+                                Feather.CHECK, noViolationMessage(claimResults), "standing-calm"));
             }
         }
-        return (HBox) lines.getLast();
+        return (HBox) statusRows.getLast();
     }
 
     /// Returns the scenario's title and description, which are shown in its initial state.
-    private String introduction() {
-        var title = model.scenario().titleProperty().get();
-        var description = model.scenario().descriptionProperty().get().replaceAll("\\s+", " ");
+    private String scenarioIntroduction() {
+        var title = viewModel.scenario().titleProperty().get();
+        var description = viewModel.scenario().descriptionProperty().get().replaceAll("\\s+", " ");
         var separator = title.matches(".*\\p{Punct}") ? " " : ". ";
         return description.isBlank() || title.isBlank() ? title : title + separator + description;
     }
 
-    private static String noViolationMessage(ClaimResults results) {
+    private static String noViolationMessage(ClaimResults claimResults) {
         return "No claim is violated here."
-                + (results.isFinal() ? " The model may stop in this state." : "");
+                + (claimResults.isFinalState() ? " The model may stop in this state." : "");
     }
 
-    private void addViolations(List<Node> lines, ClaimResults results) {
-        var calls = model.subject().map(subject -> Calls.of(subject.instance()));
-        results.violations().stream()
+    private void addViolations(List<Node> statusRows, ClaimResults claimResults) {
+        var callFormatter =
+                viewModel
+                        .configuredModel()
+                        .map(configuredModel -> CallFormatter.of(configuredModel.instance()));
+        claimResults.violations().stream()
                 .limit(MAX_VIOLATIONS_SHOWN)
                 .forEach(it -> {
                     var claimArguments =
-                            calls.map(c -> String.join("   ", c.arguments(it.tuple()))).orElse("");
+                            callFormatter
+                                    .map(formatter ->
+                                            String.join(
+                                                    "   ", formatter.formatArguments(it.tuple())))
+                                    .orElse("");
                     var text = it.property() + " is violated here";
-                    var line = line(Feather.X_OCTAGON, text, "standing-bad");
+                    var statusRow = createStatusRow(Feather.X_OCTAGON, text, "standing-bad");
                     var argumentsLabel = new Label(claimArguments);
                     argumentsLabel.getStyleClass().add("standing-evidence");
                     argumentsLabel.setMinWidth(0);
-                    argumentsLabel.setTooltip(Buttons.tooltip(claimArguments));
-                    line.getChildren().add(argumentsLabel);
-                    lines.add(line);
+                    argumentsLabel.setTooltip(Buttons.createTooltip(claimArguments));
+                    statusRow.getChildren().add(argumentsLabel);
+                    statusRows.add(statusRow);
                 });
-        if (results.violations().size() > MAX_VIOLATIONS_SHOWN) {
+        if (claimResults.violations().size() > MAX_VIOLATIONS_SHOWN) {
             var otherViolatedClaims =
-                    results.violations().stream()
+                    claimResults.violations().stream()
                             .skip(MAX_VIOLATIONS_SHOWN)
                             .map(it -> it.property())
                             .toList();
-            lines.add(
-                    line(
+            statusRows.add(
+                    createStatusRow(
                             Feather.X_OCTAGON,
                             "Also violated: " + String.join(", ", otherViolatedClaims),
                             "standing-bad"));
         }
     }
 
-    private static HBox line(Feather icon, String text, String styleClass) {
-        return styled(new HBox(10, Icons.of(icon), label(text)), styleClass);
+    private static HBox createStatusRow(Feather icon, String text, String styleClass) {
+        return withRowStyle(new HBox(10, Icons.of(icon), wrappingLabel(text)), styleClass);
     }
 
-    private static HBox styled(HBox line, String styleClass) {
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.setMinHeight(USE_PREF_SIZE);
-        line.getStyleClass().addAll("standing-line", styleClass);
-        return line;
+    private static HBox withRowStyle(HBox statusRow, String styleClass) {
+        statusRow.setAlignment(Pos.CENTER_LEFT);
+        statusRow.setMinHeight(USE_PREF_SIZE);
+        statusRow.getStyleClass().addAll("standing-line", styleClass);
+        return statusRow;
     }
 
-    private static Label label(String text) {
+    private static Label wrappingLabel(String text) {
         var label = new Label(text);
         label.setWrapText(true);
         label.setMinWidth(text.length() < MAX_UNTRUNCATED_LENGTH ? USE_PREF_SIZE : 0);

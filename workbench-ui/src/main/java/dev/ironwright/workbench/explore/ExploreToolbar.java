@@ -5,8 +5,8 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
-import dev.ironwright.workbench.services.Choosers;
-import dev.ironwright.workbench.services.Exploration.Target;
+import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -28,267 +28,319 @@ import java.util.List;
 /// The Explore page's toolbar: navigation, undo, shortest-path search and scenario files.
 final class ExploreToolbar extends HBox {
 
-    private static final int MAX_INITIAL_STATES = 200;
+    private static final int MAX_INITIAL_STATES_SHOWN = 200;
 
     /// Below this width, the menus show only their icons.
     private static final double MIN_WIDTH_FOR_LABELS = 1400;
 
     /// A fixed width keeps the buttons in place while the state number grows.
-    private static final double POSITION_WIDTH = 118;
+    private static final double POSITION_LABEL_WIDTH = 118;
 
-    private final ExploreViewModel model;
-    private final Label name = Panes.heading("");
+    private final ExploreViewModel viewModel;
+    private final Label modelNameLabel = Panes.headingLabel("");
     private final Label positionLabel = new Label();
     private final MenuButton initialStateMenu = new MenuButton("Initial state");
-    private final Button back;
-    private final Button forward;
-    private final Button restart;
-    private final Button undo;
-    private final Button redo;
-    private final MenuButton explorations;
+    private final Button backButton;
+    private final Button forwardButton;
+    private final Button restartButton;
+    private final Button undoButton;
+    private final Button redoButton;
+    private final MenuButton explorationsMenu;
 
     ExploreToolbar(
-            ExploreViewModel model,
-            Choosers choosers,
-            ObservableValue<List<LibraryEntry>> library,
+            ExploreViewModel viewModel,
+            FileChoosers fileChoosers,
+            ObservableValue<List<LibraryEntry>> libraryEntries,
             ExploreContext context) {
-        this.model = model;
+        this.viewModel = viewModel;
         getStyleClass().addAll("pane-head", "explore-head");
         setAlignment(Pos.CENTER_LEFT);
-        restart = Buttons.icon(Feather.SKIP_BACK, "Back to the initial state", model::restart);
-        back = Buttons.icon(Feather.CHEVRON_LEFT, "Step back (Alt+Left)", model::back);
-        forward = Buttons.icon(Feather.CHEVRON_RIGHT, "Step forward (Alt+Right)", model::forward);
-        undo = Buttons.icon(Feather.CORNER_UP_LEFT, "Undo (Ctrl+Z)", model::undo);
-        redo = Buttons.icon(Feather.CORNER_UP_RIGHT, "Redo (Ctrl+Shift+Z)", model::redo);
-        undo.setId("explore-undo");
-        redo.setId("explore-redo");
-        explorations = explorationsMenu();
-        restart.setId("explore-restart");
-        back.setId("explore-back");
-        forward.setId("explore-forward");
-        name.setMinWidth(0);
+        restartButton =
+                Buttons.iconButton(
+                        Feather.SKIP_BACK,
+                        "Back to the initial state",
+                        viewModel::goToInitialState);
+        backButton =
+                Buttons.iconButton(
+                        Feather.CHEVRON_LEFT, "Step back (Alt+Left)", viewModel::stepBack);
+        forwardButton =
+                Buttons.iconButton(
+                        Feather.CHEVRON_RIGHT, "Step forward (Alt+Right)", viewModel::stepForward);
+        undoButton = Buttons.iconButton(Feather.CORNER_UP_LEFT, "Undo (Ctrl+Z)", viewModel::undo);
+        redoButton =
+                Buttons.iconButton(Feather.CORNER_UP_RIGHT, "Redo (Ctrl+Shift+Z)", viewModel::redo);
+        undoButton.setId("explore-undo");
+        redoButton.setId("explore-redo");
+        explorationsMenu = createExplorationsMenu();
+        restartButton.setId("explore-restart");
+        backButton.setId("explore-back");
+        forwardButton.setId("explore-forward");
+        modelNameLabel.setMinWidth(0);
         positionLabel.getStyleClass().add("badge-quiet");
         positionLabel.setMinWidth(USE_PREF_SIZE);
-        positionLabel.setPrefWidth(POSITION_WIDTH);
+        positionLabel.setPrefWidth(POSITION_LABEL_WIDTH);
         initialStateMenu.getStyleClass().add("small");
         initialStateMenu.setOnShowing(_ -> fillInitialStateMenu());
         getChildren()
                 .addAll(
-                        name,
-                        restart,
-                        back,
-                        forward,
-                        undo,
-                        redo,
+                        modelNameLabel,
+                        restartButton,
+                        backButton,
+                        forwardButton,
+                        undoButton,
+                        redoButton,
                         positionLabel,
-                        explorations,
+                        explorationsMenu,
                         initialStateMenu,
                         Panes.spacer(),
-                        new PlaybackBar(model.playback()),
+                        new PlaybackBar(viewModel.playback()),
                         Panes.spacer(),
-                        searchesAndScenarios(
-                                context.searchFromHere(), scenarioMenu(choosers, library)),
-                        saveButton(choosers),
-                        Buttons.icon(
+                        createSearchAndScenarioBar(
+                                context.searchFromHereCommand(),
+                                createScenarioMenu(fileChoosers, libraryEntries)),
+                        createSaveButton(fileChoosers),
+                        Buttons.iconButton(
                                 Feather.ROTATE_CCW,
                                 "Restart with the current model and bounds",
-                                context.restart()));
-        model.positionVersionProperty().subscribe(_ -> updateControls());
-        model.initialStatesProperty()
-                .subscribe(states -> Panes.show(initialStateMenu, states.size() > 1));
+                                context.onRestart()));
+        viewModel.positionChangeCountProperty().subscribe(_ -> updateControls());
+        viewModel
+                .initialStatesProperty()
+                .subscribe(initialStates ->
+                        Panes.setShown(initialStateMenu, initialStates.size() > 1));
         updateControls();
     }
 
-    private HBox searchesAndScenarios(Command search, MenuButton scenarios) {
-        var shortestPathMenu = shortestPathMenu();
-        var searchFromHereButton = searchFromHereButton(search);
+    private HBox createSearchAndScenarioBar(Command searchCommand, MenuButton scenariosMenu) {
+        var shortestPathMenu = createShortestPathMenu();
+        var searchFromHereButton = searchFromHereButton(searchCommand);
         Runnable updateVisibility =
                 () -> {
                     boolean canSearch =
-                            !model.isSearchDisabled() && !model.presentingProperty().get();
-                    Panes.show(shortestPathMenu, canSearch);
-                    Panes.show(searchFromHereButton, canSearch);
+                            !viewModel.isSearchDisabled()
+                                    && !viewModel.presentationModeProperty().get();
+                    Panes.setShown(shortestPathMenu, canSearch);
+                    Panes.setShown(searchFromHereButton, canSearch);
                 };
-        model.presentingProperty().subscribe((_, _) -> updateVisibility.run());
-        model.bugHuntProperty().subscribe(_ -> updateVisibility.run());
-        model.scenario().questions().openedProperty().subscribe(_ -> updateVisibility.run());
+        viewModel.presentationModeProperty().subscribe((_, _) -> updateVisibility.run());
+        viewModel.bugHuntModeProperty().subscribe(_ -> updateVisibility.run());
+        viewModel
+                .scenario()
+                .questions()
+                .openedScenarioProperty()
+                .subscribe(_ -> updateVisibility.run());
         widthProperty()
                 .subscribe(width -> {
-                    var display =
+                    var contentDisplay =
                             width.doubleValue() < MIN_WIDTH_FOR_LABELS
                                     ? ContentDisplay.GRAPHIC_ONLY
                                     : ContentDisplay.LEFT;
-                    shortestPathMenu.setContentDisplay(display);
-                    scenarios.setContentDisplay(display);
+                    shortestPathMenu.setContentDisplay(contentDisplay);
+                    scenariosMenu.setContentDisplay(contentDisplay);
                 });
-        var group = new HBox(4, searchFromHereButton, shortestPathMenu, scenarios);
-        group.setAlignment(Pos.CENTER_LEFT);
-        return group;
+        var buttonBar = new HBox(4, searchFromHereButton, shortestPathMenu, scenariosMenu);
+        buttonBar.setAlignment(Pos.CENTER_LEFT);
+        return buttonBar;
     }
 
     private void updateControls() {
-        var tree = model.tree();
-        name.setText(model.subject().map(subject -> subject.name()).orElse(""));
+        var tree = viewModel.explorationTree();
+        modelNameLabel.setText(
+                viewModel
+                        .configuredModel()
+                        .map(configuredModel -> configuredModel.name())
+                        .orElse(""));
         positionLabel.setText(
-                tree.map(current ->
+                tree.map(currentTree ->
                                 "State %d of %d"
                                         .formatted(
-                                                TraceTree.number(current.current().depth()),
-                                                current.path().size()))
+                                                TraceTree.displayNumber(
+                                                        currentTree.currentNode().depth()),
+                                                currentTree.activePath().size()))
                         .orElse(""));
-        boolean atRoot = tree.filter(current -> current.current().parent().isPresent()).isEmpty();
-        restart.setDisable(atRoot);
-        back.setDisable(atRoot);
-        undo.setDisable(!model.explorations().canUndo());
-        redo.setDisable(!model.explorations().canRedo());
-        Panes.show(explorations, model.explorations().locations().size() > 1);
-        forward.setDisable(
-                tree.filter(current -> current.current().recentChild().isPresent()).isEmpty());
+        boolean atRoot =
+                tree.filter(currentTree -> currentTree.currentNode().parent().isPresent())
+                        .isEmpty();
+        restartButton.setDisable(atRoot);
+        backButton.setDisable(atRoot);
+        undoButton.setDisable(!viewModel.explorationHistory().canUndo());
+        redoButton.setDisable(!viewModel.explorationHistory().canRedo());
+        Panes.setShown(
+                explorationsMenu, viewModel.explorationHistory().explorationLocations().size() > 1);
+        forwardButton.setDisable(
+                tree.filter(currentTree -> currentTree.currentNode().lastVisitedChild().isPresent())
+                        .isEmpty());
     }
 
-    private MenuButton explorationsMenu() {
-        var menu = menu("", Feather.LAYERS, "explorations");
-        menu.setTooltip(Buttons.tooltip("Switch to another exploration"));
-        menu.getItems().add(disabledItem(""));
+    private MenuButton createExplorationsMenu() {
+        var menu = createMenuButton("", Feather.LAYERS, "explorations");
+        menu.setTooltip(Buttons.createTooltip("Switch to another exploration"));
+        menu.getItems().add(disabledMenuItem(""));
         menu.setOnShowing(_ ->
                 menu.getItems()
                         .setAll(
-                                model.explorations().locations().stream()
-                                        .map(each ->
-                                                item(
-                                                        label(each),
-                                                        () -> model.restorePosition(each)))
+                                viewModel.explorationHistory().explorationLocations().stream()
+                                        .map(location ->
+                                                createMenuItem(
+                                                        menuLabel(location),
+                                                        () -> viewModel.restorePosition(location)))
                                         .toList()));
         return menu;
     }
 
-    private String label(ExplorationHistory.Location location) {
+    private String menuLabel(ExplorationHistory.Location location) {
         var tree = location.session().tree();
-        var isCurrent = model.tree().filter(tree::equals).isPresent();
+        var isCurrentExploration = viewModel.explorationTree().filter(tree::equals).isPresent();
         var title =
-                isCurrent ? model.scenario().titleProperty().get() : model.scenario().titleOf(tree);
+                isCurrentExploration
+                        ? viewModel.scenario().titleProperty().get()
+                        : viewModel.scenario().titleOf(tree);
         return "%s%s: %,d visited%s"
                 .formatted(
-                        location.session().subject().name(),
+                        location.session().configuredModel().name(),
                         title.isBlank() ? "" : ", " + title,
-                        tree.count(),
-                        isCurrent ? " (shown)" : "");
+                        tree.nodeCount(),
+                        isCurrentExploration ? " (shown)" : "");
     }
 
     private void fillInitialStateMenu() {
-        var states = model.initialStatesProperty().get();
-        var lines = InitialStateLabels.lines(states.stream().limit(MAX_INITIAL_STATES).toList());
+        var initialStates = viewModel.initialStatesProperty().get();
+        var stateLabels =
+                InitialStateLabels.labelsFor(
+                        initialStates.stream().limit(MAX_INITIAL_STATES_SHOWN).toList());
         initialStateMenu.getItems().clear();
-        for (int i = 0; i < lines.size(); i++) {
+        for (int i = 0; i < stateLabels.size(); i++) {
             int stateIndex = i;
-            initialStateMenu.getItems().add(item(lines.get(i), () -> model.restart(stateIndex)));
+            initialStateMenu
+                    .getItems()
+                    .add(
+                            createMenuItem(
+                                    stateLabels.get(i),
+                                    () -> viewModel.goToInitialState(stateIndex)));
         }
-        if (states.size() > MAX_INITIAL_STATES) {
+        if (initialStates.size() > MAX_INITIAL_STATES_SHOWN) {
             var overflowItem =
-                    new MenuItem("and %,d more".formatted(states.size() - MAX_INITIAL_STATES));
+                    new MenuItem(
+                            "and %,d more"
+                                    .formatted(initialStates.size() - MAX_INITIAL_STATES_SHOWN));
             overflowItem.setDisable(true);
             initialStateMenu.getItems().add(overflowItem);
         }
     }
 
-    private static Button searchFromHereButton(Command search) {
-        var button = search.button();
+    private static Button searchFromHereButton(Command searchCommand) {
+        var button = searchCommand.createButton();
         button.setGraphic(null);
         button.getStyleClass().add("head-button");
         button.setId("search-from-here");
         return button;
     }
 
-    private MenuButton shortestPathMenu() {
-        var menu = menu("Shortest path to…", Feather.FAST_FORWARD, "ways");
+    private MenuButton createShortestPathMenu() {
+        var menu = createMenuButton("Shortest path to…", Feather.FAST_FORWARD, "ways");
         menu.setTooltip(
-                Buttons.tooltip("Find the shortest path from this state to a goal or violation"));
-        menu.setOnShowing(_ -> menu.getItems().setAll(targetItems()));
+                Buttons.createTooltip(
+                        "Find the shortest path from this state to a goal or violation"));
+        menu.setOnShowing(_ -> menu.getItems().setAll(searchTargetItems()));
         // A menu without entries does not open, and so would never be filled.
-        menu.getItems().add(disabledItem(""));
+        menu.getItems().add(disabledMenuItem(""));
         return menu;
     }
 
-    private List<MenuItem> targetItems() {
-        var targets = model.shortestPath().targets();
-        if (targets.isEmpty()) {
-            return List.of(disabledItem("The model has neither goals nor claims"));
+    private List<MenuItem> searchTargetItems() {
+        var searchTargets = viewModel.shortestPath().searchTargets();
+        if (searchTargets.isEmpty()) {
+            return List.of(disabledMenuItem("The model has neither goals nor claims"));
         }
-        return FilteredItems.of(
-                targets.stream()
-                        .map(target ->
-                                item(label(target), () -> model.shortestPath().search(target)))
+        return MenuFilter.withFilterField(
+                searchTargets.stream()
+                        .map(searchTarget ->
+                                createMenuItem(
+                                        menuLabel(searchTarget),
+                                        () -> viewModel.shortestPath().startSearch(searchTarget)))
                         .toList());
     }
 
-    private static String label(Target target) {
-        return switch (target) {
-            case Target.Goal(var goal) -> "the goal " + goal;
-            case Target.Violation(var claim) -> "a violation of " + claim;
-            case Target.AnyViolation _ -> "a violation of any claim";
+    private static String menuLabel(SearchTarget searchTarget) {
+        return switch (searchTarget) {
+            case SearchTarget.Goal(var goalName) -> "the goal " + goalName;
+            case SearchTarget.Violation(var claimName) -> "a violation of " + claimName;
+            case SearchTarget.AnyViolation _ -> "a violation of any claim";
         };
     }
 
-    private MenuButton scenarioMenu(
-            Choosers choosers, ObservableValue<List<LibraryEntry>> library) {
-        var menu = menu("Scenarios", Feather.BOOK_OPEN, "scenarios");
-        menu.setTooltip(Buttons.tooltip("Open a scenario and explore from any of its steps"));
-        menu.getItems().add(disabledItem(""));
+    private MenuButton createScenarioMenu(
+            FileChoosers fileChoosers, ObservableValue<List<LibraryEntry>> libraryEntries) {
+        var menu = createMenuButton("Scenarios", Feather.BOOK_OPEN, "scenarios");
+        menu.setTooltip(Buttons.createTooltip("Open a scenario and explore from any of its steps"));
+        menu.getItems().add(disabledMenuItem(""));
         menu.setOnShowing(_ -> {
             menu.getItems()
                     .setAll(
-                            item(
+                            createMenuItem(
                                     "Open a file…",
-                                    () -> choosers.scenario().ifPresent(model.scenario()::open)));
-            addLibraryScenarios(menu, library.getValue());
+                                    () ->
+                                            fileChoosers
+                                                    .chooseScenario()
+                                                    .ifPresent(
+                                                            viewModel.scenario()::openScenario)));
+            addLibraryScenarios(menu, libraryEntries.getValue());
         });
         return menu;
     }
 
     /// Adds the current protocol's scenarios to the menu, then a submenu for each other
     /// protocol.
-    private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> library) {
+    private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> libraryEntries) {
         var currentProtocol =
-                model.subject()
-                        .map(subject -> subject.modelNameOrPath().replaceFirst(":.*$", ""))
+                viewModel
+                        .configuredModel()
+                        .map(configuredModel ->
+                                configuredModel.modelNameOrPath().replaceFirst(":.*$", ""))
                         .orElse("");
         var protocolsWithScenarios =
-                library.stream().filter(each -> !each.scenarios().isEmpty()).toList();
+                libraryEntries.stream()
+                        .filter(protocol -> !protocol.scenarios().isEmpty())
+                        .toList();
         if (!protocolsWithScenarios.isEmpty()) {
             menu.getItems().add(new SeparatorMenuItem());
         }
         protocolsWithScenarios.stream()
-                .filter(each -> each.name().equals(currentProtocol))
-                .forEach(each -> menu.getItems().addAll(scenarioItems(each)));
+                .filter(protocol -> protocol.name().equals(currentProtocol))
+                .forEach(protocol -> menu.getItems().addAll(scenarioMenuItems(protocol)));
         protocolsWithScenarios.stream()
-                .filter(each -> !each.name().equals(currentProtocol))
-                .forEach(each -> {
-                    var submenu = new Menu(each.name());
-                    submenu.getItems().addAll(scenarioItems(each));
+                .filter(protocol -> !protocol.name().equals(currentProtocol))
+                .forEach(protocol -> {
+                    var submenu = new Menu(protocol.name());
+                    submenu.getItems().addAll(scenarioMenuItems(protocol));
                     menu.getItems().add(submenu);
                 });
     }
 
-    private List<MenuItem> scenarioItems(LibraryEntry protocol) {
+    private List<MenuItem> scenarioMenuItems(LibraryEntry protocol) {
         return protocol.scenarios().stream()
                 .map(scenario ->
-                        item(
+                        createMenuItem(
                                 scenario.title(),
-                                () -> model.scenario().open(scenario.name(), scenario.text())))
+                                () ->
+                                        viewModel
+                                                .scenario()
+                                                .openScenario(
+                                                        scenario.name(), scenario.sourceText())))
                 .toList();
     }
 
-    private Button saveButton(Choosers choosers) {
+    private Button createSaveButton(FileChoosers fileChoosers) {
         var button =
-                Buttons.icon(
+                Buttons.iconButton(
                         Feather.SAVE,
                         "Save all branches as a scenario",
-                        () -> model.scenario().saveAs(choosers));
+                        () -> viewModel.scenario().saveAs(fileChoosers));
         button.setId("save-scenario");
         return button;
     }
 
-    private static MenuButton menu(String text, Feather icon, String id) {
+    private static MenuButton createMenuButton(String text, Feather icon, String id) {
         var menu = new MenuButton(text, Icons.of(icon));
         menu.setId(id);
         menu.getStyleClass().addAll("small", "head-menu");
@@ -296,17 +348,17 @@ final class ExploreToolbar extends HBox {
         return menu;
     }
 
-    private static MenuItem disabledItem(String text) {
-        var item = new MenuItem(text);
-        item.setDisable(true);
-        return item;
+    private static MenuItem disabledMenuItem(String text) {
+        var menuItem = new MenuItem(text);
+        menuItem.setDisable(true);
+        return menuItem;
     }
 
-    private static MenuItem item(String text, Runnable action) {
-        var item = new MenuItem(text);
+    private static MenuItem createMenuItem(String text, Runnable action) {
+        var menuItem = new MenuItem(text);
         // An underscore is part of a name, not a mnemonic.
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> action.run());
-        return item;
+        menuItem.setMnemonicParsing(false);
+        menuItem.setOnAction(_ -> action.run());
+        return menuItem;
     }
 }

@@ -1,21 +1,21 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.workbench.controls.DiagramChoice;
-import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.DiagramSelector;
+import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.hosts.ChoicesView;
+import dev.ironwright.workbench.controls.PlaceholderPane;
+import dev.ironwright.workbench.explore.hosts.ActionListView;
 import dev.ironwright.workbench.explore.hosts.HostsView;
-import dev.ironwright.workbench.explore.scenario.QuestionPane;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.explore.scenario.QuizQuestionPane;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Palette;
 import dev.ironwright.workbench.trace.WatchListView;
-import dev.ironwright.workbench.trace.detail.ChainsView;
-import dev.ironwright.workbench.trace.detail.CodeSpotView;
+import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.StateView;
-import dev.ironwright.workbench.trace.model.Field;
-import dev.ironwright.workbench.trace.sequence.SequenceView;
+import dev.ironwright.workbench.trace.detail.StepCodeView;
+import dev.ironwright.workbench.trace.model.FieldDiff;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
@@ -40,85 +40,106 @@ import java.util.stream.Stream;
 
 /// The Explore page, where the user steps through a model by clicking hosts, packets and actions.
 public final class ExploreView extends StackPane {
-    private static final double SIDEBAR_FRACTION = 0.22;
-    private static final double HOSTS_HEIGHT = 310;
+    private static final double SIDEBAR_WIDTH_FRACTION = 0.22;
+    private static final double HOSTS_VIEW_HEIGHT = 310;
 
-    private final ExploreViewModel model;
-    private final ChoicesView choices;
-    private final QuestionPane question;
-    private final HostsView hosts;
+    private final ExploreViewModel viewModel;
+    private final ActionListView actionListView;
+    private final QuizQuestionPane questionPane;
+    private final HostsView hostsView;
 
-    private final TabPane tabs;
-    private final StackPane actions = new StackPane();
+    private final TabPane detailTabs;
+    private final StackPane actionsPane = new StackPane();
     private final SplitPane sidebar = verticalSplit();
-    private final SplitPane details = new SplitPane();
-    private final SplitPane centre = verticalSplit();
-    private final SplitPane columns = new SplitPane();
+    private final SplitPane detailsSplit = new SplitPane();
+    private final SplitPane centreSplit = verticalSplit();
+    private final SplitPane columnsSplit = new SplitPane();
     private boolean dividersPositioned;
 
     public ExploreView(
-            ExploreViewModel model,
+            ExploreViewModel viewModel,
             ObservableValue<Palette> palette,
-            Choosers choosers,
-            ObservableValue<List<LibraryEntry>> library,
+            FileChoosers fileChoosers,
+            ObservableValue<List<LibraryEntry>> libraryEntries,
             ExploreContext context) {
-        this.model = model;
+        this.viewModel = viewModel;
         getStyleClass().add("explore");
-        choices = new ChoicesView(model.choices());
-        question = new QuestionPane(model.scenario().questions(), model.presentingProperty());
+        actionListView = new ActionListView(viewModel.actionList());
+        questionPane =
+                new QuizQuestionPane(
+                        viewModel.scenario().questions(), viewModel.presentationModeProperty());
 
-        hosts = new HostsView(model.hosts(), palette);
-        tabs = tabs();
-        var top =
+        hostsView = new HostsView(viewModel.hosts(), palette);
+        detailTabs = createDetailTabs();
+        var hostsAndStatus =
                 new VBox(
-                        hosts,
+                        hostsView,
                         new ExploreStatusView(
-                                model, context.outdated(), context.restart(), context.replay()));
-        VBox.setVgrow(hosts, Priority.ALWAYS);
-        sidebar.getItems().setAll(actions, new ExplorationTreeView(model));
+                                viewModel,
+                                context.isModelOutdated(),
+                                context.onRestart(),
+                                context.onReplay()));
+        VBox.setVgrow(hostsView, Priority.ALWAYS);
+        sidebar.getItems().setAll(actionsPane, new ExplorationTreeView(viewModel));
         sidebar.setMinWidth(230);
-        details.getItems()
+        detailsSplit
+                .getItems()
                 .setAll(
-                        diagrams(new SequenceView(model.path(), palette), context.diagrams()),
-                        tabs);
-        details.setMinHeight(90);
-        centre.getItems().setAll(top, details);
-        columns.getItems().setAll(sidebar, centre);
+                        createDiagramPane(
+                                new SequenceDiagramView(viewModel.traceViewModel(), palette),
+                                context.alternativeDiagrams()),
+                        detailTabs);
+        detailsSplit.setMinHeight(90);
+        centreSplit.getItems().setAll(hostsAndStatus, detailsSplit);
+        columnsSplit.getItems().setAll(sidebar, centreSplit);
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.COMPASS,
                         "No model to explore",
                         "Open a protocol from the library to step through it, or open a scenario"
                                 + " and continue from any of its steps.");
-        var stack = new StackPane(placeholder, columns);
-        VBox.setVgrow(stack, Priority.ALWAYS);
-        getChildren().add(new VBox(new ExploreToolbar(model, choosers, library, context), stack));
-        Runnable update =
+        var contentStack = new StackPane(placeholder, columnsSplit);
+        VBox.setVgrow(contentStack, Priority.ALWAYS);
+        getChildren()
+                .add(
+                        new VBox(
+                                new ExploreToolbar(
+                                        viewModel, fileChoosers, libraryEntries, context),
+                                contentStack));
+        Runnable updateVisibility =
                 () -> {
-                    var visible =
-                            model.tree().isPresent()
-                                    || model.scenario().questions().question().isPresent()
-                                    || !model.problemProperty().get().isEmpty()
-                                    || !model.scenario().messageProperty().get().isEmpty();
-                    Panes.show(columns, visible);
-                    Panes.show(placeholder, !visible);
+                    var hasContent =
+                            viewModel.explorationTree().isPresent()
+                                    || viewModel
+                                            .scenario()
+                                            .questions()
+                                            .currentQuestion()
+                                            .isPresent()
+                                    || !viewModel.errorMessageProperty().get().isEmpty()
+                                    || !viewModel
+                                            .scenario()
+                                            .statusMessageProperty()
+                                            .get()
+                                            .isEmpty();
+                    Panes.setShown(columnsSplit, hasContent);
+                    Panes.setShown(placeholder, !hasContent);
                     updateLayout();
                 };
-        model.positionVersionProperty().subscribe(update);
-        model.problemProperty().subscribe(update);
-        model.presentingProperty().subscribe(update);
-        model.scenario().questions().openedProperty().subscribe(update);
-        model.scenario().messageProperty().subscribe(update);
-        update.run();
+        viewModel.positionChangeCountProperty().subscribe(updateVisibility);
+        viewModel.errorMessageProperty().subscribe(updateVisibility);
+        viewModel.presentationModeProperty().subscribe(updateVisibility);
+        viewModel.scenario().questions().openedScenarioProperty().subscribe(updateVisibility);
+        viewModel.scenario().statusMessageProperty().subscribe(updateVisibility);
+        updateVisibility.run();
         addEventFilter(KeyEvent.KEY_PRESSED, this::handlePresentationKey);
     }
 
     /// Takes the focus, so that keys work at once.
-    public void focus() {
-        if (model.presentingProperty().get()) {
-            hosts.requestFocus();
+    public void takeFocus() {
+        if (viewModel.presentationModeProperty().get()) {
+            hostsView.requestFocus();
         } else {
-            choices.focus();
+            actionListView.takeFocus();
         }
         updateLayout();
     }
@@ -126,49 +147,60 @@ public final class ExploreView extends StackPane {
     /// Adds or removes panes when presentation mode or the quiz question changes. Presentation
     /// mode shows only the hosts, the diagram and the current quiz question.
     private void updateLayout() {
-        boolean presenting = model.presentingProperty().get();
+        boolean isPresenting = viewModel.presentationModeProperty().get();
         boolean showsQuestion =
-                model.scenario().questions().question().isPresent()
-                        && (!presenting
-                                || model.tree()
-                                        .filter(it -> it.current().recentChild().isPresent())
+                viewModel.scenario().questions().currentQuestion().isPresent()
+                        && (!isPresenting
+                                || viewModel
+                                        .explorationTree()
+                                        .filter(it ->
+                                                it.currentNode().lastVisitedChild().isPresent())
                                         .isEmpty());
-        pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), presenting);
-        boolean layoutChanged = setIncluded(details, question, 0, presenting && showsQuestion);
-        layoutChanged |= setIncluded(details, tabs, details.getItems().size(), !presenting);
-        layoutChanged |= setIncluded(columns, sidebar, 0, !presenting);
-        var sidePanes = List.<Node>of(showsQuestion && !presenting ? question : choices);
-        if (!actions.getChildren().equals(sidePanes)) {
-            actions.getChildren().setAll(sidePanes);
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), isPresenting);
+        boolean layoutChanged =
+                setPaneIncluded(detailsSplit, questionPane, 0, isPresenting && showsQuestion);
+        layoutChanged |=
+                setPaneIncluded(
+                        detailsSplit, detailTabs, detailsSplit.getItems().size(), !isPresenting);
+        layoutChanged |= setPaneIncluded(columnsSplit, sidebar, 0, !isPresenting);
+        var sidePanes =
+                List.<Node>of(showsQuestion && !isPresenting ? questionPane : actionListView);
+        if (!actionsPane.getChildren().equals(sidePanes)) {
+            actionsPane.getChildren().setAll(sidePanes);
         }
-        if (presenting && !hosts.isFocusWithin() && !(showsQuestion && question.isFocusWithin())) {
-            hosts.requestFocus();
+        if (isPresenting
+                && !hostsView.isFocusWithin()
+                && !(showsQuestion && questionPane.isFocusWithin())) {
+            hostsView.requestFocus();
         }
-        if ((layoutChanged || !dividersPositioned) && getScene() != null && columns.isVisible()) {
+        if ((layoutChanged || !dividersPositioned)
+                && getScene() != null
+                && columnsSplit.isVisible()) {
             dividersPositioned = true;
             // A split pane sets its own positions in the first layout of a new item.
-            Panes.afterLayout(this, () -> Panes.afterLayout(this, this::positionDividers));
+            Panes.runAfterLayout(this, () -> Panes.runAfterLayout(this, this::positionDividers));
         }
     }
 
     private void positionDividers() {
-        boolean presenting = model.presentingProperty().get();
-        boolean isComparing = model.inspection().comparedProperty().get().isPresent();
-        columns.setDividerPositions(SIDEBAR_FRACTION);
+        boolean isPresenting = viewModel.presentationModeProperty().get();
+        boolean isComparing = viewModel.inspection().comparedNodeProperty().get().isPresent();
+        columnsSplit.setDividerPositions(SIDEBAR_WIDTH_FRACTION);
         sidebar.setDividerPositions(0.6);
-        centre.setDividerPositions(
-                Math.clamp(HOSTS_HEIGHT / Math.max(1, centre.getHeight()), 0.35, 0.55));
-        details.setDividerPositions(presenting || isComparing ? 0.42 : 0.6);
+        centreSplit.setDividerPositions(
+                Math.clamp(HOSTS_VIEW_HEIGHT / Math.max(1, centreSplit.getHeight()), 0.35, 0.55));
+        detailsSplit.setDividerPositions(isPresenting || isComparing ? 0.42 : 0.6);
     }
 
-    private static boolean setIncluded(SplitPane split, Node item, int index, boolean included) {
-        if (split.getItems().contains(item) == included) {
+    private static boolean setPaneIncluded(
+            SplitPane splitPane, Node pane, int index, boolean shouldInclude) {
+        if (splitPane.getItems().contains(pane) == shouldInclude) {
             return false;
         }
-        if (included) {
-            split.getItems().add(index, item);
+        if (shouldInclude) {
+            splitPane.getItems().add(index, pane);
         } else {
-            split.getItems().remove(item);
+            splitPane.getItems().remove(pane);
         }
         return true;
     }
@@ -176,16 +208,16 @@ public final class ExploreView extends StackPane {
     /// In presentation mode, steps forward or back on the arrow and page keys, which slide
     /// clickers send.
     private void handlePresentationKey(KeyEvent event) {
-        if (!model.presentingProperty().get()
+        if (!viewModel.presentationModeProperty().get()
                 || event.getTarget() instanceof TextInputControl
                 || event.isAltDown()
                 || event.isShortcutDown()) {
             return;
         }
         switch (event.getCode()) {
-            case RIGHT, DOWN, PAGE_DOWN -> model.forward();
-            case LEFT, UP, PAGE_UP -> model.back();
-            case HOME -> model.restart();
+            case RIGHT, DOWN, PAGE_DOWN -> viewModel.stepForward();
+            case LEFT, UP, PAGE_UP -> viewModel.stepBack();
+            case HOME -> viewModel.goToInitialState();
             default -> {
                 return;
             }
@@ -194,77 +226,99 @@ public final class ExploreView extends StackPane {
     }
 
     private static SplitPane verticalSplit() {
-        var split = new SplitPane();
-        split.setOrientation(Orientation.VERTICAL);
-        return split;
+        var splitPane = new SplitPane();
+        splitPane.setOrientation(Orientation.VERTICAL);
+        return splitPane;
     }
 
-    private VBox diagrams(SequenceView diagram, List<Diagram> otherDiagrams) {
+    private VBox createDiagramPane(SequenceDiagramView sequenceView, List<Diagram> otherDiagrams) {
         var codeDiagram =
                 new Diagram(
                         "Code",
-                        visible -> {
-                            visible.subscribe(model.inspection()::showCode);
-                            visible.subscribe((_, enabled) ->
-                                    details.setDividerPositions(enabled ? 0.75 : 0.6));
+                        codeDiagramVisible -> {
+                            codeDiagramVisible.subscribe(viewModel.inspection()::setCodeVisible);
+                            codeDiagramVisible.subscribe((_, isActive) ->
+                                    detailsSplit.setDividerPositions(isActive ? 0.75 : 0.6));
                             return new SplitPane(
-                                    new CodeSpotView(
-                                            "Model", model.inspection().code().modelProperty(), 50),
-                                    new CodeSpotView(
+                                    new StepCodeView(
+                                            "Model",
+                                            viewModel
+                                                    .inspection()
+                                                    .codeViewModel()
+                                                    .modelCodeLocationProperty(),
+                                            50),
+                                    new StepCodeView(
                                             "Generated code",
-                                            model.inspection().code().generatedProperty(),
+                                            viewModel
+                                                    .inspection()
+                                                    .codeViewModel()
+                                                    .generatedCodeLocationProperty(),
                                             100));
                         });
         var diagramSelector =
-                new DiagramChoice(
+                new DiagramSelector(
                         "Sequence",
-                        diagram,
+                        sequenceView,
                         Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
-        var buttons = diagram.buttons();
-        diagramSelector.isFirst().subscribe(enabled -> Panes.show(buttons, enabled));
-        var header = new HBox(diagramSelector, Panes.spacer(), buttons);
+        var diagramButtons = sequenceView.createToolButtons();
+        diagramSelector
+                .isFirstDiagramShown()
+                .subscribe(isActive -> Panes.setShown(diagramButtons, isActive));
+        var header = new HBox(diagramSelector, Panes.spacer(), diagramButtons);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
-        model.presentingProperty().subscribe(enabled -> Panes.show(header, !enabled));
-        return new VBox(header, diagramSelector.diagrams());
+        viewModel
+                .presentationModeProperty()
+                .subscribe(isActive -> Panes.setShown(header, !isActive));
+        return new VBox(header, diagramSelector.diagramStack());
     }
 
-    private TabPane tabs() {
-        var watches = model.inspection().watches();
-        var state = new StateView(model.path(), watches);
-        VBox.setVgrow(state, Priority.ALWAYS);
-        var packets = new Tab("Packets", new PacketsPane(model));
-        var chains = new Tab("Chains", new ChainsView(model.chains()));
-        chains.selectedProperty().subscribe(model.chains()::setVisible);
+    private TabPane createDetailTabs() {
+        var watchList = viewModel.inspection().watchList();
+        var stateView = new StateView(viewModel.traceViewModel(), watchList);
+        VBox.setVgrow(stateView, Priority.ALWAYS);
+        var packetsTab = new Tab("Packets", new PacketsPane(viewModel));
+        var chainsTab = new Tab("Chains", new ProofChainsView(viewModel.proofChains()));
+        chainsTab.selectedProperty().subscribe(viewModel.proofChains()::setVisible);
         var tabPane =
                 new TabPane(
-                        new Tab("State", new VBox(new WatchListView(model.path(), watches), state)),
-                        packets,
-                        new Tab("Scenario", new ScenarioView(model)),
-                        chains);
+                        new Tab(
+                                "State",
+                                new VBox(
+                                        new WatchListView(viewModel.traceViewModel(), watchList),
+                                        stateView)),
+                        packetsTab,
+                        new Tab("Scenario", new ScenarioFormView(viewModel)),
+                        chainsTab);
         tabPane.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabPane.getStyleClass().addAll("state-tabs", "explore-tabs");
         tabPane.setMinWidth(280);
-        model.choices()
-                .packets()
-                .subscribe(rows -> {
-                    long count =
-                            rows.stream().filter(it -> it.kind() != Field.Kind.REMOVED).count();
-                    packets.setText(count == 0 ? "Packets" : "Packets (%d)".formatted(count));
+        viewModel
+                .actionList()
+                .packetRows()
+                .subscribe(packetRows -> {
+                    long packetCount =
+                            packetRows.stream()
+                                    .filter(it -> it.changeKind() != FieldDiff.ChangeKind.REMOVED)
+                                    .count();
+                    packetsTab.setText(
+                            packetCount == 0 ? "Packets" : "Packets (%d)".formatted(packetCount));
                 });
-        var difference = new Tab("Difference", new DifferencePane(model));
-        model.inspection()
-                .comparedProperty()
+        var differenceTab = new Tab("Difference", new StateDifferencePane(viewModel));
+        viewModel
+                .inspection()
+                .comparedNodeProperty()
                 .map(Optional::isPresent)
                 .subscribe((_, _) -> positionDividers());
-        model.inspection()
-                .comparedProperty()
-                .subscribe(other -> {
-                    if (other.isEmpty()) {
-                        tabPane.getTabs().remove(difference);
-                    } else if (!tabPane.getTabs().contains(difference)) {
-                        tabPane.getTabs().addFirst(difference);
-                        tabPane.getSelectionModel().select(difference);
+        viewModel
+                .inspection()
+                .comparedNodeProperty()
+                .subscribe(comparedNode -> {
+                    if (comparedNode.isEmpty()) {
+                        tabPane.getTabs().remove(differenceTab);
+                    } else if (!tabPane.getTabs().contains(differenceTab)) {
+                        tabPane.getTabs().addFirst(differenceTab);
+                        tabPane.getSelectionModel().select(differenceTab);
                     }
                 });
         return tabPane;

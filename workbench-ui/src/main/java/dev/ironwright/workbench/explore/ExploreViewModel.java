@@ -3,24 +3,24 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.workbench.explore.hosts.Choice;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.hosts.ActionListRow;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.files.Outputs;
+import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Exploration.ClaimResults;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Content;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyLongProperty;
@@ -40,43 +40,45 @@ import java.util.function.Function;
 /// and diagrams are then computed in the background.
 public final class ExploreViewModel {
 
-    private final Services.Explore explorationFactory;
+    private final BackendServices.ExplorerFactory explorationFactory;
     private final Threads threads;
     private final ReadOnlyObjectWrapper<Optional<ExplorationSession>> session =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<GlobalState>> initialStates =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyLongWrapper positionVersion = new ReadOnlyLongWrapper();
-    private final ReadOnlyLongWrapper annotationVersion = new ReadOnlyLongWrapper();
-    private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private final ChoicesViewModel choices = new ChoicesViewModel(this::step);
-    private final PathViewModel path = new PathViewModel(this::moveAlongPath);
-    private final ChainsViewModel chains;
+    private final ReadOnlyLongWrapper positionChangeCount = new ReadOnlyLongWrapper();
+    private final ReadOnlyLongWrapper annotationChangeCount = new ReadOnlyLongWrapper();
+    private final ReadOnlyStringWrapper errorMessage = new ReadOnlyStringWrapper("");
+    private final ActionListViewModel actionListViewModel =
+            new ActionListViewModel(this::takeChosenStep);
+    private final ControlledTraceViewModel traceViewModel =
+            new ControlledTraceViewModel(this::moveAlongPath);
+    private final ProofChainsViewModel chainsViewModel;
     private final ExecutionDiagrams diagrams;
     private final ShortestPathViewModel shortestPath;
     private final ScenarioViewModel scenario;
-    private final ExplorationHistory explorations = new ExplorationHistory();
+    private final ExplorationHistory explorationHistory = new ExplorationHistory();
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
     private final BooleanProperty bugHuntMode = new SimpleBooleanProperty();
-    private final BooleanProperty presenting = new SimpleBooleanProperty();
+    private final BooleanProperty presentationMode = new SimpleBooleanProperty();
     private String modelName = "";
 
-    private boolean loading;
-    private final BackgroundJob<Void> job;
+    private boolean isLoadingSession;
+    private final BackgroundJob<Void> backgroundJob;
 
-    public ExploreViewModel(Services services, Threads threads, Outputs outputs) {
-        explorationFactory = services.explore();
+    public ExploreViewModel(BackendServices services, Threads threads, ExportWriter exportWriter) {
+        explorationFactory = services.explorerFactory();
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
-        chains = new ChainsViewModel(threads);
+        backgroundJob = new BackgroundJob<>(threads);
+        chainsViewModel = new ProofChainsViewModel(threads);
         diagrams = new ExecutionDiagrams(threads);
         shortestPath = new ShortestPathViewModel(this, threads);
-        scenario = new ScenarioViewModel(this, services, threads, outputs);
+        scenario = new ScenarioViewModel(this, services, threads, exportWriter);
         playback = new PlaybackViewModel(this, threads);
         inspection = new InspectionViewModel(services.codeGenerator(), threads);
-        bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
-        presenting.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
+        bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
+        presentationMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
     }
 
     ReadOnlyObjectProperty<Optional<ExplorationSession>> sessionProperty() {
@@ -85,25 +87,25 @@ public final class ExploreViewModel {
 
     /// Returns true if an exploration is open or is being opened.
     public boolean isOpen() {
-        return loading || session.get().isPresent();
+        return isLoadingSession || session.get().isPresent();
     }
 
-    public Optional<Subject> subject() {
-        return session.get().map(ExplorationSession::subject);
+    public Optional<ConfiguredModel> configuredModel() {
+        return session.get().map(ExplorationSession::configuredModel);
     }
 
-    public Optional<ExplorationTree> tree() {
+    public Optional<ExplorationTree> explorationTree() {
         return session.get().map(ExplorationSession::tree);
     }
 
     /// A counter that changes whenever the tree or current state changes.
-    public ReadOnlyLongProperty positionVersionProperty() {
-        return positionVersion.getReadOnlyProperty();
+    public ReadOnlyLongProperty positionChangeCountProperty() {
+        return positionChangeCount.getReadOnlyProperty();
     }
 
     /// A counter that changes whenever claim results or notes change.
-    public ReadOnlyLongProperty annotationVersionProperty() {
-        return annotationVersion.getReadOnlyProperty();
+    public ReadOnlyLongProperty annotationChangeCountProperty() {
+        return annotationChangeCount.getReadOnlyProperty();
     }
 
     /// The initial states to choose from.
@@ -112,20 +114,20 @@ public final class ExploreViewModel {
     }
 
     /// The latest model error, or an empty string.
-    public ReadOnlyStringProperty problemProperty() {
-        return problem.getReadOnlyProperty();
+    public ReadOnlyStringProperty errorMessageProperty() {
+        return errorMessage.getReadOnlyProperty();
     }
 
-    public ChoicesViewModel choices() {
-        return choices;
+    public ActionListViewModel actionList() {
+        return actionListViewModel;
     }
 
-    public PathViewModel path() {
-        return path;
+    public ControlledTraceViewModel traceViewModel() {
+        return traceViewModel;
     }
 
-    public ChainsViewModel chains() {
-        return chains;
+    public ProofChainsViewModel proofChains() {
+        return chainsViewModel;
     }
 
     public ExecutionDiagrams diagrams() {
@@ -149,180 +151,198 @@ public final class ExploreViewModel {
     }
 
     /// True in presentation mode, which hides the steps after the current state.
-    public BooleanProperty presentingProperty() {
-        return presenting;
+    public BooleanProperty presentationModeProperty() {
+        return presentationMode;
     }
 
     /// Starts a new exploration at the first initial state.
-    public void begin(Subject subject) {
-        var model = new ExploredModel(explorationFactory, subject.instance(), subject.plan());
-        clear();
-        job.start(
-                model.exploration(false)::initial,
-                states -> {
-                    if (states.isEmpty()) {
-                        problem.set("The model has no initial state. Check its setup and bounds.");
+    public void beginExploration(ConfiguredModel configuredModel) {
+        var exploredModel =
+                new ExploredModel(
+                        explorationFactory,
+                        configuredModel.instance(),
+                        configuredModel.searchPlan());
+        clearSession();
+        backgroundJob.start(
+                exploredModel.exploration(false)::initialStates,
+                modelInitialStates -> {
+                    if (modelInitialStates.isEmpty()) {
+                        errorMessage.set(
+                                "The model has no initial state. Check its setup and bounds.");
                     } else {
-                        open(
+                        openSession(
                                 new ExplorationSession(
-                                        subject,
-                                        model,
-                                        states,
-                                        new ExplorationTree(states.getFirst())));
-                        scenario.startedFromModel(subject, states.getFirst());
+                                        configuredModel,
+                                        exploredModel,
+                                        modelInitialStates,
+                                        new ExplorationTree(modelInitialStates.getFirst())));
+                        scenario.onStartedFromModel(configuredModel, modelInitialStates.getFirst());
                     }
                 },
                 this::showError);
     }
 
     /// Explores from the end of a trace.
-    public void begin(Subject subject, Trace trace) {
-        begin(subject, trace, trace.transitions().size());
+    public void beginExploration(ConfiguredModel configuredModel, Trace trace) {
+        beginExploration(configuredModel, trace, trace.transitions().size());
     }
 
     /// Explores from one state of a trace. Reuses the tree if the model is the same, or if the
     /// trace continues one of its paths.
-    public void begin(Subject subject, Trace trace, int state) {
-        var matchingSession = session.get().filter(current -> current.includes(subject));
+    public void beginExploration(ConfiguredModel configuredModel, Trace trace, int stateIndex) {
+        var matchingSession =
+                session.get()
+                        .filter(currentSession -> currentSession.includesTracesOf(configuredModel));
         if (matchingSession.isPresent()) {
-            scenario.withoutUnsavedChanges(
-                    matchingSession.get().tree(), () -> addTrace(trace, nodes -> nodes.get(state)));
+            scenario.runWithoutMarkingUnsaved(
+                    matchingSession.get().tree(),
+                    () -> addTrace(trace, pathNodes -> pathNodes.get(stateIndex)));
             return;
         }
-        var model = new ExploredModel(explorationFactory, subject.instance(), subject.plan());
-        clear();
-        job.start(
-                model.exploration(false)::initial,
-                states -> {
+        var exploredModel =
+                new ExploredModel(
+                        explorationFactory,
+                        configuredModel.instance(),
+                        configuredModel.searchPlan());
+        clearSession();
+        backgroundJob.start(
+                exploredModel.exploration(false)::initialStates,
+                modelInitialStates -> {
                     var tree = new ExplorationTree(trace.initial());
-                    tree.moveTo(tree.addTrace(trace).get(state));
-                    open(new ExplorationSession(subject, model, states, tree));
-                    scenario.startedFromTrace(subject, tree);
+                    tree.moveTo(tree.addTrace(trace).get(stateIndex));
+                    openSession(
+                            new ExplorationSession(
+                                    configuredModel, exploredModel, modelInitialStates, tree));
+                    scenario.onStartedFromTrace(configuredModel, tree);
                 },
                 this::showError);
     }
 
     /// Starts a new exploration from a scenario file.
     public void openScenario(Path file) {
-        clear();
-        scenario.open(file);
+        clearSession();
+        scenario.openScenario(file);
     }
 
     /// Switches to the given exploration, retaining the previous one.
-    void open(ExplorationSession next) {
-        show(next);
-        positionChanged();
+    void openSession(ExplorationSession newSession) {
+        showSession(newSession);
+        onPositionChanged();
     }
 
-    private void show(ExplorationSession next) {
+    private void showSession(ExplorationSession newSession) {
         playback.pause();
-        var name = next.subject().instance().model().type().getName();
-        if (!name.equals(modelName)) {
-            modelName = name;
-            choices.filterProperty().set("");
-            inspection.watches().clear();
+        var newModelName = newSession.configuredModel().instance().model().type().getName();
+        if (!newModelName.equals(modelName)) {
+            modelName = newModelName;
+            actionListViewModel.filterTextProperty().set("");
+            inspection.watchList().clear();
         }
-        loading = false;
-        problem.set("");
-        if (session.get().filter(next::hasSameTree).isEmpty()) {
+        isLoadingSession = false;
+        errorMessage.set("");
+        if (session.get().filter(newSession::hasSameTree).isEmpty()) {
             shortestPath.cancel();
-            session.get().ifPresent(before -> scenario.storeMetadata(before.tree()));
-            initialStates.set(next.initial());
-            session.set(Optional.of(next));
-            scenario.restoreMetadata(next);
+            session.get()
+                    .ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
+            initialStates.set(newSession.initialStates());
+            session.set(Optional.of(newSession));
+            scenario.restoreMetadata(newSession);
         }
     }
 
-    ExplorationHistory explorations() {
-        return explorations;
+    ExplorationHistory explorationHistory() {
+        return explorationHistory;
     }
 
     /// Undoes the last step, jump, removal or switch between explorations.
     public void undo() {
         // Without a session, the latest exploration has failed or is still loading.
-        (session.get().isEmpty() ? explorations.current() : explorations.undo())
+        (session.get().isEmpty() ? explorationHistory.currentLocation() : explorationHistory.undo())
                 .ifPresent(this::restorePosition);
     }
 
     public void redo() {
-        explorations.redo().ifPresent(this::restorePosition);
+        explorationHistory.redo().ifPresent(this::restorePosition);
     }
 
     /// Jumps to a position in any exploration.
     void restorePosition(ExplorationHistory.Location location) {
-        job.discard();
-        show(location.session());
+        backgroundJob.discardRun();
+        showSession(location.session());
         location.session().tree().moveTo(location.node());
-        positionChanged();
+        onPositionChanged();
     }
 
     /// Removes a node and its descendants from the tree.
-    public void remove(ExplorationNode branch) {
+    public void removeBranch(ExplorationNode branchRoot) {
         session.get()
-                .ifPresent(current ->
-                        current.tree()
-                                .remove(branch)
-                                .ifPresent(removed -> {
-                                    var node = current.tree().current();
-                                    explorations.recordEdit(
-                                            removed,
-                                            new ExplorationHistory.Location(current, node));
-                                    positionChanged();
+                .ifPresent(currentSession ->
+                        currentSession
+                                .tree()
+                                .removeBranch(branchRoot)
+                                .ifPresent(branchRemoval -> {
+                                    var node = currentSession.tree().currentNode();
+                                    explorationHistory.recordEdit(
+                                            branchRemoval,
+                                            new ExplorationHistory.Location(currentSession, node));
+                                    onPositionChanged();
                                 }));
     }
 
-    void close() {
-        clear();
-        loading = false;
+    void closeExploration() {
+        clearSession();
+        isLoadingSession = false;
     }
 
     /// Returns true during a manual bug hunt, and while a quiz question is open.
     public boolean isSearchDisabled() {
-        return bugHuntMode.get() || scenario.questions().question().isPresent();
+        return bugHuntMode.get() || scenario.questions().currentQuestion().isPresent();
     }
 
     /// True during a manual bug hunt, which disables searches.
-    public BooleanProperty bugHuntProperty() {
+    public BooleanProperty bugHuntModeProperty() {
         return bugHuntMode;
     }
 
-    private void clear() {
-        loading = true;
+    private void clearSession() {
+        isLoadingSession = true;
         playback.pause();
-        playback.positionChanged();
+        playback.onPositionChanged();
         shortestPath.cancel();
-        session.get().ifPresent(before -> scenario.storeMetadata(before.tree()));
+        session.get().ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
         session.set(Optional.empty());
         initialStates.set(List.of());
-        problem.set("");
-        choices.clear();
-        path.clear();
-        chains.clear();
+        errorMessage.set("");
+        actionListViewModel.clear();
+        traceViewModel.clear();
+        chainsViewModel.clear();
         diagrams.clear();
         scenario.reset();
-        positionVersion.set(positionVersion.get() + 1);
-        job.discard();
+        positionChangeCount.set(positionChangeCount.get() + 1);
+        backgroundJob.discardRun();
     }
 
-    private void step(Choice.Step step) {
-        take(step.transition());
+    private void takeChosenStep(ActionListRow.StepEntry chosenStep) {
+        takeStep(chosenStep.transition());
     }
 
     /// Returns the steps of the current state, unless they are being loaded or a question is open.
     Optional<AvailableSteps> availableSteps() {
-        return choices.availableSteps().filter(_ -> scenario.questions().question().isEmpty());
+        return actionListViewModel
+                .availableSteps()
+                .filter(_ -> scenario.questions().currentQuestion().isEmpty());
     }
 
     /// Takes a step, unless it belongs to an outdated action list or a question is open.
-    public void take(Trace.Transition step) {
+    public void takeStep(Trace.Transition step) {
         availableSteps()
                 .flatMap(availableSteps ->
-                        availableSteps.offers().stream()
+                        availableSteps.enabledSteps().stream()
                                 .filter(it -> it.transition().equals(step))
                                 .findFirst())
-                .ifPresent(offer -> {
-                    tree().orElseThrow().step(offer);
-                    positionChanged();
+                .ifPresent(enabledStep -> {
+                    explorationTree().orElseThrow().takeStep(enabledStep);
+                    onPositionChanged();
                 });
     }
 
@@ -331,131 +351,146 @@ public final class ExploreViewModel {
     }
 
     /// Returns the subject of a search from the current state.
-    public Optional<Subject> searchFromHere(Plan plan) {
-        return session.get().map(current -> current.searchFromCurrent(plan));
+    public Optional<ConfiguredModel> searchFromHere(Plan plan) {
+        return session.get().map(currentSession -> currentSession.searchFromCurrentState(plan));
     }
 
-    public void back() {
+    public void stepBack() {
         playback.pause();
         session.get()
-                .filter(current -> current.tree().current().parent().isPresent())
-                .ifPresent(current -> {
-                    current.tree().back();
-                    positionChanged();
+                .filter(currentSession -> currentSession.tree().currentNode().parent().isPresent())
+                .ifPresent(currentSession -> {
+                    currentSession.tree().stepBack();
+                    onPositionChanged();
                 });
     }
 
-    public void forward() {
+    public void stepForward() {
         session.get()
-                .filter(current -> current.tree().current().recentChild().isPresent())
-                .ifPresent(current -> {
-                    current.tree().forward();
-                    positionChanged();
+                .filter(currentSession ->
+                        currentSession.tree().currentNode().lastVisitedChild().isPresent())
+                .ifPresent(currentSession -> {
+                    currentSession.tree().stepForward();
+                    onPositionChanged();
                 });
     }
 
     /// Moves to the initial state, keeping the tree.
-    public void restart() {
-        tree().ifPresent(current -> moveTo(current.current().pathFromRoot().getFirst()));
+    public void goToInitialState() {
+        explorationTree()
+                .ifPresent(
+                        currentTree -> moveTo(currentTree.currentNode().pathFromRoot().getFirst()));
     }
 
     /// Moves to the initial state with this index.
-    public void restart(int index) {
+    public void goToInitialState(int initialStateIndex) {
         session.get()
-                .filter(_ -> index >= 0 && index < initialStates.get().size())
-                .ifPresent(current -> {
-                    current.tree().moveToRoot(initialStates.get().get(index));
-                    positionChanged();
+                .filter(_ ->
+                        initialStateIndex >= 0 && initialStateIndex < initialStates.get().size())
+                .ifPresent(currentSession -> {
+                    currentSession.tree().moveToRoot(initialStates.get().get(initialStateIndex));
+                    onPositionChanged();
                 });
     }
 
     public void moveTo(ExplorationNode node) {
         playback.pause();
         session.get()
-                .filter(current -> current.tree().current() != node)
-                .ifPresent(current -> {
-                    current.tree().moveTo(node);
-                    positionChanged();
+                .filter(currentSession -> currentSession.tree().currentNode() != node)
+                .ifPresent(currentSession -> {
+                    currentSession.tree().moveTo(node);
+                    onPositionChanged();
                 });
     }
 
-    private void moveAlongPath(int index) {
-        tree().map(ExplorationTree::path)
-                .filter(nodes -> index < nodes.size())
-                .ifPresent(nodes -> moveTo(nodes.get(index)));
+    private void moveAlongPath(int pathIndex) {
+        explorationTree()
+                .map(ExplorationTree::activePath)
+                .filter(pathNodes -> pathIndex < pathNodes.size())
+                .ifPresent(pathNodes -> moveTo(pathNodes.get(pathIndex)));
     }
 
-    /// Adds a trace to the tree, and moves to the node that `selectNode` picks from its nodes.
-    void addTrace(Trace trace, Function<List<ExplorationNode>, ExplorationNode> selectNode) {
-        tree().ifPresent(currentTree -> {
-            var nodes = currentTree.addTrace(trace);
-            currentTree.moveTo(selectNode.apply(nodes));
-            positionChanged();
-        });
+    /// Adds a trace to the tree, and moves to the node that `nodeSelector` picks from its nodes.
+    void addTrace(Trace trace, Function<List<ExplorationNode>, ExplorationNode> nodeSelector) {
+        explorationTree()
+                .ifPresent(currentTree -> {
+                    var pathNodes = currentTree.addTrace(trace);
+                    currentTree.moveTo(nodeSelector.apply(pathNodes));
+                    onPositionChanged();
+                });
     }
 
     /// Notifies the views that a note has changed.
-    void notesChanged() {
-        annotationVersion.set(annotationVersion.get() + 1);
+    void onNotesChanged() {
+        annotationChangeCount.set(annotationChangeCount.get() + 1);
     }
 
     /// Recomputes the actions, diagrams and claims for the current state.
-    void positionChanged() {
-        job.discard();
-        var current = session.get().orElseThrow();
-        var node = current.tree().current();
-        explorations.recordMove(new ExplorationHistory.Location(current, node));
-        shortestPath.positionChanged();
-        playback.positionChanged();
-        choices.load(job, current, bugHuntMode.get(), this::showError);
-        positionVersion.set(positionVersion.get() + 1);
-        updateDiagrams(current);
-        inspection.show(current, visiblePath(current.tree()));
-        evaluateClaims(current, current.tree().path());
+    void onPositionChanged() {
+        backgroundJob.discardRun();
+        var currentSession = session.get().orElseThrow();
+        var node = currentSession.tree().currentNode();
+        explorationHistory.recordMove(new ExplorationHistory.Location(currentSession, node));
+        shortestPath.onPositionChanged();
+        playback.onPositionChanged();
+        actionListViewModel.loadActions(
+                backgroundJob, currentSession, bugHuntMode.get(), this::showError);
+        positionChangeCount.set(positionChangeCount.get() + 1);
+        updateDiagrams(currentSession);
+        inspection.showSession(currentSession, visiblePath(currentSession.tree()));
+        evaluateClaims(currentSession, currentSession.tree().activePath());
     }
 
     private List<ExplorationNode> visiblePath(ExplorationTree tree) {
-        return presenting.get() ? tree.current().pathFromRoot() : tree.path();
+        return presentationMode.get() ? tree.currentNode().pathFromRoot() : tree.activePath();
     }
 
-    private void updateDiagrams(ExplorationSession current) {
-        var nodes = visiblePath(current.tree());
-        var trace = nodes.getLast().trace();
-        int selectedIndex = current.tree().current().depth();
-        job.add(
-                () -> Content.of(current.subject().instance(), trace, selectedIndex),
-                content -> {
-                    path.show(content, selectedIndex);
-                    chains.show(current.subject().instance(), trace.states(), selectedIndex);
-                    diagrams.show(current.subject().instance(), trace, selectedIndex);
-                    path.setFailing(nodes.getLast().violatesClaim());
+    private void updateDiagrams(ExplorationSession currentSession) {
+        var pathNodes = visiblePath(currentSession.tree());
+        var trace = pathNodes.getLast().traceFromRoot();
+        int selectedIndex = currentSession.tree().currentNode().depth();
+        backgroundJob.addTask(
+                () ->
+                        TraceContent.of(
+                                currentSession.configuredModel().instance(), trace, selectedIndex),
+                diagramContent -> {
+                    traceViewModel.show(diagramContent, selectedIndex);
+                    chainsViewModel.showTrace(
+                            currentSession.configuredModel().instance(),
+                            trace.states(),
+                            selectedIndex);
+                    diagrams.showTrace(
+                            currentSession.configuredModel().instance(), trace, selectedIndex);
+                    traceViewModel.setEndsInViolation(pathNodes.getLast().violatesClaim());
                 },
                 this::showError);
     }
 
     /// Evaluates the claims, in the background, in each of these states that is not yet
     /// checked.
-    private void evaluateClaims(ExplorationSession current, List<ExplorationNode> nodes) {
-        for (var node : nodes) {
+    private void evaluateClaims(
+            ExplorationSession currentSession, List<ExplorationNode> pathNodes) {
+        for (var node : pathNodes) {
             if (node.claimResults().isEmpty()) {
                 threads.submit(
-                        () -> current.evaluateClaims(node),
-                        results -> storeClaimResults(node, results),
-                        thrown -> problem.set(String.valueOf(thrown.getMessage())));
+                        () -> currentSession.evaluateClaims(node),
+                        claimResults -> storeClaimResults(node, claimResults),
+                        failure -> errorMessage.set(String.valueOf(failure.getMessage())));
             }
         }
     }
 
-    private void storeClaimResults(ExplorationNode node, ClaimResults results) {
-        node.setClaimResults(results);
-        tree().map(current -> visiblePath(current).getLast())
-                .ifPresent(end -> path.setFailing(end.violatesClaim()));
-        annotationVersion.set(annotationVersion.get() + 1);
+    private void storeClaimResults(ExplorationNode node, ClaimResults claimResults) {
+        node.setClaimResults(claimResults);
+        explorationTree()
+                .map(currentTree -> visiblePath(currentTree).getLast())
+                .ifPresent(lastNode -> traceViewModel.setEndsInViolation(lastNode.violatesClaim()));
+        annotationChangeCount.set(annotationChangeCount.get() + 1);
     }
 
-    private void showError(Throwable thrown) {
-        loading = false;
-        problem.set(String.valueOf(thrown.getMessage()));
-        choices.showFailure();
+    private void showError(Throwable failure) {
+        isLoadingSession = false;
+        errorMessage.set(String.valueOf(failure.getMessage()));
+        actionListViewModel.showFailure();
     }
 }

@@ -3,64 +3,71 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.hosts.HostControls;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.function.UnaryOperator;
 
 /// Applies the commands of the host view to the current exploration.
-public record HostsViewModel(ExploreViewModel explore) implements HostControls {
+public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostControls {
     @Override
-    public ChoicesViewModel choices() {
-        return explore.choices();
+    public ActionListViewModel actionList() {
+        return exploreViewModel.actionList();
     }
 
     @Override
-    public ExplorationNode current() {
-        return explore.tree().orElseThrow().current();
+    public ExplorationNode currentNode() {
+        return exploreViewModel.explorationTree().orElseThrow().currentNode();
     }
 
     @Override
     public boolean allowsSteps() {
-        return explore.scenario().questions().question().isEmpty();
+        return exploreViewModel.scenario().questions().currentQuestion().isEmpty();
     }
 
     @Override
-    public void take(Trace.Transition step) {
-        explore.take(step);
+    public void takeStep(Trace.Transition step) {
+        exploreViewModel.takeStep(step);
     }
 
     @Override
     public void fireTimeout(HostId host) {
-        explore.playback().fireTimeout(host);
+        exploreViewModel.playback().fireTimeout(host);
     }
 
     @Override
-    public void intervene(UnaryOperator<Interventions> change) {
-        var session = explore.sessionProperty().get();
+    public void updateInterventions(UnaryOperator<UserInterventions> interventionUpdate) {
+        var session = exploreViewModel.sessionProperty().get();
         if (session.isPresent() && allowsSteps()) {
-            var node = current();
-            var edit =
-                    new ExplorationHistory.Intervention(
-                            node, node.interventions(), change.apply(node.interventions()));
-            edit.redo();
-            explore.explorations()
-                    .recordEdit(edit, new ExplorationHistory.Location(session.get(), node));
-            explore.positionChanged();
+            var node = currentNode();
+            var interventionEdit =
+                    new ExplorationHistory.InterventionEdit(
+                            node,
+                            node.interventions(),
+                            interventionUpdate.apply(node.interventions()));
+            interventionEdit.redo();
+            exploreViewModel
+                    .explorationHistory()
+                    .recordEdit(
+                            interventionEdit, new ExplorationHistory.Location(session.get(), node));
+            exploreViewModel.onPositionChanged();
         }
     }
 
     @Override
-    public void drop(Packet<?> packet) {
-        explore.availableSteps()
+    public void dropPacket(Packet<?> packet) {
+        exploreViewModel
+                .availableSteps()
                 .ifPresent(availableSteps ->
                         availableSteps
-                                .dropStep(packet)
+                                .findDropStep(packet)
                                 .ifPresentOrElse(
-                                        it -> take(it.transition()),
-                                        () -> intervene(it -> it.withDropped(packet))));
+                                        it -> takeStep(it.transition()),
+                                        () ->
+                                                updateInterventions(
+                                                        it -> it.withDroppedPacket(packet))));
     }
 }

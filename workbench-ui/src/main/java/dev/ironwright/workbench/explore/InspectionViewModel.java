@@ -1,14 +1,14 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.detail.CodeViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel;
+import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.WatchList;
@@ -21,85 +21,91 @@ import java.util.Optional;
 
 /// The watches, the code panes and the comparison of two states on the Explore page.
 public final class InspectionViewModel {
-    private final WatchList watches;
-    private final CodeViewModel code;
-    private final BackgroundJob<Void> job;
-    private final PathViewModel difference = new PathViewModel(_ -> {});
+    private final WatchList watchList;
+    private final StepCodeViewModel codeViewModel;
+    private final BackgroundJob<Void> differenceJob;
+    private final ControlledTraceViewModel differenceViewModel =
+            new ControlledTraceViewModel(_ -> {});
     private final ReadOnlyObjectWrapper<Optional<ExplorationNode>> comparedNode =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<ExplorationSession> session = Optional.empty();
     private List<ExplorationNode> watchedPath = List.of();
     private boolean showsCode;
 
-    InspectionViewModel(Services.CodeGenerator generator, Threads threads) {
-        watches = new WatchList(threads);
-        code = new CodeViewModel(generator, threads);
-        job = new BackgroundJob<>(threads);
-        difference.onlyChangesProperty().set(true);
+    InspectionViewModel(BackendServices.CodeGenerator codeGenerator, Threads threads) {
+        watchList = new WatchList(threads);
+        codeViewModel = new StepCodeViewModel(codeGenerator, threads);
+        differenceJob = new BackgroundJob<>(threads);
+        differenceViewModel.showChangesOnlyProperty().set(true);
     }
 
-    public WatchList watches() {
-        return watches;
+    public WatchList watchList() {
+        return watchList;
     }
 
-    public CodeViewModel code() {
-        return code;
+    public StepCodeViewModel codeViewModel() {
+        return codeViewModel;
     }
 
     /// The current state, with its changes relative to the compared state.
-    public PathViewModel difference() {
-        return difference;
+    public ControlledTraceViewModel differenceViewModel() {
+        return differenceViewModel;
     }
 
     /// The state, usually on another branch, with which the current one is compared.
-    ReadOnlyObjectProperty<Optional<ExplorationNode>> comparedProperty() {
+    ReadOnlyObjectProperty<Optional<ExplorationNode>> comparedNodeProperty() {
         return comparedNode.getReadOnlyProperty();
     }
 
-    void compareWith(Optional<ExplorationNode> other) {
-        comparedNode.set(other);
+    void compareWith(Optional<ExplorationNode> nodeToCompare) {
+        comparedNode.set(nodeToCompare);
         updateDifference();
     }
 
     /// Code is generated only while its panes are visible.
-    void showCode(boolean visible) {
+    void setCodeVisible(boolean visible) {
         showsCode = visible;
-        locateCode();
+        showCodeOfCurrentStep();
     }
 
-    /// @param path the states that the diagram shows
-    void show(ExplorationSession current, List<ExplorationNode> path) {
-        session = Optional.of(current);
-        if (!path.equals(watchedPath)) {
-            watchedPath = path;
-            watches.evaluateAll(
-                    current.subject().model(), path.stream().map(ExplorationNode::state).toList());
+    /// @param pathNodes the states that the diagram shows
+    void showSession(ExplorationSession currentSession, List<ExplorationNode> pathNodes) {
+        session = Optional.of(currentSession);
+        if (!pathNodes.equals(watchedPath)) {
+            watchedPath = pathNodes;
+            watchList.evaluateAll(
+                    currentSession.configuredModel().loadedModel(),
+                    pathNodes.stream().map(ExplorationNode::state).toList());
         }
-        compareWith(comparedNode.get().filter(current.tree().nodes()::contains));
-        locateCode();
+        compareWith(comparedNode.get().filter(currentSession.tree().allNodes()::contains));
+        showCodeOfCurrentStep();
     }
 
-    private void locateCode() {
+    private void showCodeOfCurrentStep() {
         session.filter(_ -> showsCode)
-                .ifPresent(current ->
-                        code.show(
-                                current.subject().model(),
-                                current.tree().current().transition().map(Trace.Transition::step)));
+                .ifPresent(currentSession ->
+                        codeViewModel.showStep(
+                                currentSession.configuredModel().loadedModel(),
+                                currentSession
+                                        .tree()
+                                        .currentNode()
+                                        .incomingTransition()
+                                        .map(Trace.Transition::step)));
     }
 
     private void updateDifference() {
-        job.discard();
+        differenceJob.discardRun();
         if (session.isPresent() && comparedNode.get().isPresent()) {
-            var other = comparedNode.get().map(ExplorationNode::state);
-            var state = session.get().tree().current().state();
-            job.start(
+            var comparedState = comparedNode.get().map(ExplorationNode::state);
+            var currentState = session.get().tree().currentNode().state();
+            differenceJob.start(
                     () ->
-                            new PathViewModel.Content(
+                            new ControlledTraceViewModel.TraceContent(
                                     List.of(),
-                                    Sequence.EMPTY,
-                                    StateCard.of(other, state),
-                                    PacketLine.of(other, state)),
-                    content -> difference.show(content, 0));
+                                    SequenceDiagram.EMPTY,
+                                    StateCard.cardsFor(comparedState, currentState),
+                                    PacketLine.linesFor(comparedState, currentState)),
+                    differenceContent -> differenceViewModel.show(differenceContent, 0));
         }
     }
 }

@@ -10,23 +10,25 @@ import javafx.scene.layout.VBox;
 /// The Packets tab: the in-flight packets, with a check box to include undeliverable ones.
 final class PacketsPane extends VBox {
 
-    PacketsPane(ExploreViewModel model) {
-        var showUndeliverable = new CheckBox();
-        showUndeliverable.setId("idle-packets");
-        showUndeliverable
+    PacketsPane(ExploreViewModel viewModel) {
+        var undeliverableCheckBox = new CheckBox();
+        undeliverableCheckBox.setId("idle-packets");
+        undeliverableCheckBox
                 .selectedProperty()
-                .bindBidirectional(model.choices().showUndeliverableProperty());
-        var header = new HBox(showUndeliverable);
+                .bindBidirectional(viewModel.actionList().showUndeliverableProperty());
+        var header = new HBox(undeliverableCheckBox);
         header.getStyleClass().add("tab-head");
-        var packets = new PacketsView(model);
-        VBox.setVgrow(packets, Priority.ALWAYS);
-        getChildren().setAll(header, packets);
-        model.choices()
-                .packets()
+        var packetsView = new PacketsView(viewModel);
+        VBox.setVgrow(packetsView, Priority.ALWAYS);
+        getChildren().setAll(header, packetsView);
+        viewModel
+                .actionList()
+                .packetRows()
                 .subscribe(_ -> {
-                    long count = model.choices().countUndeliverable();
-                    showUndeliverable.setText("Show undeliverable packets (%,d)".formatted(count));
-                    Panes.show(header, count > 0);
+                    long undeliverableCount = viewModel.actionList().countUndeliverablePackets();
+                    undeliverableCheckBox.setText(
+                            "Show undeliverable packets (%,d)".formatted(undeliverableCount));
+                    Panes.setShown(header, undeliverableCount > 0);
                 });
     }
 }

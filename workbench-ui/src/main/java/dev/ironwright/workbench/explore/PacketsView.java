@@ -2,12 +2,12 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.explore.hosts.PacketRow;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -32,139 +32,154 @@ import java.util.Optional;
 /// Lists in-flight packets, with buttons to deliver or drop them where the network allows it.
 final class PacketsView extends ListView<PacketRow> {
 
-    private final ExploreViewModel model;
+    private final ExploreViewModel viewModel;
 
-    PacketsView(ExploreViewModel model) {
-        this.model = model;
+    PacketsView(ExploreViewModel viewModel) {
+        this.viewModel = viewModel;
         getStyleClass().addAll("network", "packets");
-        setCellFactory(_ -> new Cell());
+        setCellFactory(_ -> new PacketCell());
         setPlaceholder(
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.MAIL,
                         "No packets to receive",
                         "No packet can be received in this state."));
-        model.choices().visiblePackets().subscribe(rows -> getItems().setAll(rows));
+        viewModel
+                .actionList()
+                .visiblePackets()
+                .subscribe(packetRows -> getItems().setAll(packetRows));
     }
 
     private Optional<Instance> modelInstance() {
-        return model.subject().map(subject -> subject.instance());
+        return viewModel.configuredModel().map(configuredModel -> configuredModel.instance());
     }
 
-    private final class Cell extends ListCell<PacketRow> {
+    private final class PacketCell extends ListCell<PacketRow> {
 
-        private Cell() {
+        private PacketCell() {
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable PacketRow packet, boolean empty) {
-            super.updateItem(packet, empty);
+        protected void updateItem(@Nullable PacketRow packetRow, boolean isEmpty) {
+            super.updateItem(packetRow, isEmpty);
             setText(null);
             setGraphic(
-                    empty || packet == null
+                    isEmpty || packetRow == null
                             ? null
-                            : modelInstance().map(instance -> line(packet, instance)).orElse(null));
+                            : modelInstance()
+                                    .map(instance -> createRow(packetRow, instance))
+                                    .orElse(null));
         }
 
-        private Node line(PacketRow packet, Instance instance) {
-            var message = label(packet.message(), "packet-message");
-            message.setTooltip(Buttons.tooltip(packet.message()));
-            var texts = new VBox(1, message, label(route(packet), "packet-route"));
-            if (!packet.blockReason().isEmpty()) {
-                var reason = label("Not received: " + packet.blockReason(), "packet-route");
-                reason.setTooltip(Buttons.tooltip(packet.blockReason()));
-                texts.getChildren().add(reason);
+        private Node createRow(PacketRow packetRow, Instance instance) {
+            var messageLabel = styledLabel(packetRow.messageText(), "packet-message");
+            messageLabel.setTooltip(Buttons.createTooltip(packetRow.messageText()));
+            var labelColumn =
+                    new VBox(1, messageLabel, styledLabel(routeText(packetRow), "packet-route"));
+            if (!packetRow.blockReason().isEmpty()) {
+                var blockReasonLabel =
+                        styledLabel("Not received: " + packetRow.blockReason(), "packet-route");
+                blockReasonLabel.setTooltip(Buttons.createTooltip(packetRow.blockReason()));
+                labelColumn.getChildren().add(blockReasonLabel);
             }
-            texts.setMinWidth(0);
-            HBox.setHgrow(texts, Priority.ALWAYS);
-            var line = new HBox(6, changeMarker(packet.kind()), texts);
-            if (packet.kind() != Field.Kind.REMOVED) {
-                line.getChildren().add(buttons(packet, instance));
+            labelColumn.setMinWidth(0);
+            HBox.setHgrow(labelColumn, Priority.ALWAYS);
+            var row = new HBox(6, changeMarker(packetRow.changeKind()), labelColumn);
+            if (packetRow.changeKind() != FieldDiff.ChangeKind.REMOVED) {
+                row.getChildren().add(createPacketButtons(packetRow, instance));
             }
-            line.setAlignment(Pos.CENTER_LEFT);
-            line.getStyleClass()
-                    .addAll("packet", "field-" + packet.kind().name().toLowerCase(Locale.ROOT));
-            return line;
+            row.setAlignment(Pos.CENTER_LEFT);
+            row.getStyleClass()
+                    .addAll(
+                            "packet",
+                            "field-" + packetRow.changeKind().name().toLowerCase(Locale.ROOT));
+            return row;
         }
 
-        private HBox buttons(PacketRow packet, Instance instance) {
-            var drop =
-                    Buttons.icon(
+        private HBox createPacketButtons(PacketRow packetRow, Instance instance) {
+            var dropButton =
+                    Buttons.iconButton(
                             Feather.TRASH_2,
                             "Drop this packet",
-                            () -> model.hosts().drop(packet.packet()));
-            var buttons = new HBox(2, deliverControl(packet, instance), drop);
+                            () -> viewModel.hosts().dropPacket(packetRow.packet()));
+            var buttons = new HBox(2, createDeliverControl(packetRow, instance), dropButton);
             buttons.setAlignment(Pos.CENTER_RIGHT);
             buttons.setMinWidth(USE_PREF_SIZE);
             return buttons;
         }
 
-        private Node deliverControl(PacketRow packet, Instance instance) {
-            var calls = Calls.of(instance);
-            if (packet.deliveries().size() > 1) {
+        private Node createDeliverControl(PacketRow packetRow, Instance instance) {
+            var callFormatter = CallFormatter.of(instance);
+            if (packetRow.deliverySteps().size() > 1) {
                 var menu = new MenuButton("Deliver");
                 menu.getStyleClass().addAll("small", "deliver");
-                packet.deliveries().forEach(step -> menu.getItems().add(item(step, calls)));
+                packetRow
+                        .deliverySteps()
+                        .forEach(step ->
+                                menu.getItems().add(createDeliveryItem(step, callFormatter)));
                 return menu;
             }
-            var delivery = packet.deliveries().stream().findFirst();
-            var tip =
-                    delivery.map(step -> "Received by " + name(step, calls))
+            var deliveryStep = packetRow.deliverySteps().stream().findFirst();
+            var tooltipText =
+                    deliveryStep
+                            .map(step -> "Received by " + stepName(step, callFormatter))
                             .orElse("No enabled action receives this packet");
-            var button = Buttons.labelled(Feather.LOG_IN, "Deliver", tip, () -> take(delivery));
+            var button =
+                    Buttons.labelledButton(
+                            Feather.LOG_IN, "Deliver", tooltipText, () -> takeStep(deliveryStep));
             button.getStyleClass().addAll("small", "deliver");
-            button.setDisable(delivery.isEmpty());
+            button.setDisable(deliveryStep.isEmpty());
             return withTooltipWhenDisabled(button);
         }
 
-        private MenuItem item(Trace.Transition step, Calls calls) {
-            var item = new MenuItem(name(step, calls));
-            item.setOnAction(_ -> model.take(step));
-            return item;
+        private MenuItem createDeliveryItem(Trace.Transition step, CallFormatter callFormatter) {
+            var menuItem = new MenuItem(stepName(step, callFormatter));
+            menuItem.setOnAction(_ -> viewModel.takeStep(step));
+            return menuItem;
         }
 
-        private void take(Optional<Trace.Transition> step) {
-            step.ifPresent(model::take);
+        private void takeStep(Optional<Trace.Transition> step) {
+            step.ifPresent(viewModel::takeStep);
         }
     }
 
-    private static String name(Trace.Transition transition, Calls calls) {
+    private static String stepName(Trace.Transition transition, CallFormatter callFormatter) {
         return switch (transition.step()) {
-            case Step.Taken taken -> calls.text(taken.action());
-            case Step.Shared(var action) -> calls.text(action);
+            case Step.Taken takenStep -> callFormatter.formatCall(takenStep.action());
+            case Step.Shared(var action) -> callFormatter.formatCall(action);
             case Step.Drop _ -> "loss";
-            case Step.Environmental environmental -> environmental.words();
+            case Step.Environmental environmentStep -> environmentStep.words();
         };
     }
 
-    private static String route(PacketRow packet) {
-        var route = packet.packet().source() + " → " + packet.packet().destination();
-        return packet.count() == 1 ? route : route + "  × " + packet.count();
+    private static String routeText(PacketRow packetRow) {
+        var routeText = packetRow.packet().source() + " → " + packetRow.packet().destination();
+        return packetRow.copyCount() == 1 ? routeText : routeText + "  × " + packetRow.copyCount();
     }
 
     /// Wraps a button in a pane that shows its tooltip, because a disabled button shows none.
     private static Node withTooltipWhenDisabled(Button button) {
         var tooltipPane = new StackPane(button);
-        var help = button.getAccessibleHelp();
-        if (help != null && button.isDisabled()) {
-            Tooltip.install(tooltipPane, Buttons.tooltip(help));
+        var helpText = button.getAccessibleHelp();
+        if (helpText != null && button.isDisabled()) {
+            Tooltip.install(tooltipPane, Buttons.createTooltip(helpText));
         }
         return tooltipPane;
     }
 
-    private static Node changeMarker(Field.Kind kind) {
-        var text =
-                switch (kind) {
+    private static Node changeMarker(FieldDiff.ChangeKind changeKind) {
+        var markerText =
+                switch (changeKind) {
                     case ADDED -> "+";
                     case REMOVED -> "−";
                     case SAME, CHANGED -> "";
                 };
-        var changeMarker = label(text, "packet-sign");
+        var changeMarker = styledLabel(markerText, "packet-sign");
         changeMarker.setMinWidth(10);
         return changeMarker;
     }
 
-    private static Label label(String text, String styleClass) {
+    private static Label styledLabel(String text, String styleClass) {
         var label = new Label(text);
         label.getStyleClass().add(styleClass);
         return label;

@@ -18,64 +18,71 @@ import javafx.util.Duration;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// The controls that take steps automatically: play and pause, speed, "Deliver all" and "Run until quiet".
+/// The controls that take steps automatically: play and pause, speed, "Deliver all" and "Run
+/// until quiet".
 final class PlaybackBar extends HBox {
-    PlaybackBar(PlaybackViewModel model) {
+    PlaybackBar(PlaybackViewModel viewModel) {
         super(4);
         setAlignment(Pos.CENTER_LEFT);
         setMinWidth(USE_PREF_SIZE);
-        var playing = model.playingProperty();
-        var play =
-                Buttons.icon(
-                        Feather.PLAY, "Play or pause (Ctrl+P)", () -> playing.set(!playing.get()));
-        play.setId("play");
+        var playingProperty = viewModel.playingProperty();
+        var playButton =
+                Buttons.iconButton(
+                        Feather.PLAY,
+                        "Play or pause (Ctrl+P)",
+                        () -> playingProperty.set(!playingProperty.get()));
+        playButton.setId("play");
         // The value is the binary logarithm of the steps per second.
-        var speed = new Slider(-1, 4, 1);
-        speed.setId("play-speed");
-        speed.setPrefWidth(70);
-        speed.setBlockIncrement(1);
-        speed.getStyleClass().add(Styles.SMALL);
-        speed.setAccessibleText("Playback speed");
-        Buttons.setHelp(speed, "Playback speed, from 0.5 to 16 steps per second");
-        var clock = new Timeline(new KeyFrame(Duration.seconds(1), _ -> model.tick()));
-        clock.setCycleCount(Animation.INDEFINITE);
-        clock.rateProperty().bind(speed.valueProperty().map(it -> Math.pow(2, it.doubleValue())));
-        playing.subscribe(isPlaying -> {
-            play.setGraphic(Icons.of(isPlaying ? Feather.PAUSE : Feather.PLAY));
+        var speedSlider = new Slider(-1, 4, 1);
+        speedSlider.setId("play-speed");
+        speedSlider.setPrefWidth(70);
+        speedSlider.setBlockIncrement(1);
+        speedSlider.getStyleClass().add(Styles.SMALL);
+        speedSlider.setAccessibleText("Playback speed");
+        Buttons.setHelpText(speedSlider, "Playback speed, from 0.5 to 16 steps per second");
+        var tickTimeline =
+                new Timeline(new KeyFrame(Duration.seconds(1), _ -> viewModel.playNextStep()));
+        tickTimeline.setCycleCount(Animation.INDEFINITE);
+        tickTimeline
+                .rateProperty()
+                .bind(speedSlider.valueProperty().map(it -> Math.pow(2, it.doubleValue())));
+        playingProperty.subscribe(isPlaying -> {
+            playButton.setGraphic(Icons.of(isPlaying ? Feather.PAUSE : Feather.PLAY));
             if (isPlaying) {
-                clock.play();
+                tickTimeline.play();
             } else {
-                clock.stop();
+                tickTimeline.stop();
             }
         });
         sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(Window::showingProperty)
                 .orElse(false)
-                .subscribe(() -> playing.set(false));
+                .subscribe(() -> playingProperty.set(false));
         getChildren()
                 .setAll(
-                        play,
-                        speed,
-                        button(
+                        playButton,
+                        speedSlider,
+                        createButton(
                                 "Deliver all",
                                 "deliver-all",
                                 "Deliver the packets that are in flight now (Ctrl+D)",
-                                model::deliverAll),
-                        button(
+                                viewModel::deliverAllPackets),
+                        createButton(
                                 "Run until quiet",
                                 "run-until-quiet",
                                 "Deliver packets and take automatic steps until none is left"
                                         + " (Ctrl+U)",
-                                model::runUntilQuiet));
+                                viewModel::runUntilQuiescent));
     }
 
-    private static Button button(String text, String id, String tip, Runnable action) {
+    private static Button createButton(
+            String text, String id, String tooltipText, Runnable action) {
         var button = new Button(text);
         button.setId(id);
         button.getStyleClass().add("head-button");
         button.setOnAction(_ -> action.run());
-        Buttons.setHelp(button, tip);
+        Buttons.setHelpText(button, tooltipText);
         return button;
     }
 }

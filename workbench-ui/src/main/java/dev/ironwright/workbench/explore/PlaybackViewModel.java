@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
-import dev.ironwright.workbench.explore.steps.Scheduler;
+import dev.ironwright.workbench.explore.steps.StepScheduler;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -24,10 +24,10 @@ import java.util.function.Function;
 /// Takes steps for the user: one at a time while playing, or a whole run at once.
 public final class PlaybackViewModel {
     private final ExploreViewModel exploreViewModel;
-    private final BackgroundJob<Void> job;
-    private final BooleanProperty playing = new SimpleBooleanProperty();
+    private final BackgroundJob<Void> schedulerJob;
+    private final BooleanProperty isPlaying = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper schedulerRunning = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper resultMessage = new ReadOnlyStringWrapper("");
     private final SplittableRandom random = new SplittableRandom();
 
     /// A command that waits for the steps of the current state.
@@ -35,76 +35,80 @@ public final class PlaybackViewModel {
 
     PlaybackViewModel(ExploreViewModel exploreViewModel, Threads threads) {
         exploreViewModel
-                .choices()
-                .statusProperty()
-                .subscribe((_, _) -> pendingCommand.ifPresent(this::whenReady));
+                .actionList()
+                .loadStatusProperty()
+                .subscribe((_, _) -> pendingCommand.ifPresent(this::runWhenStepsLoaded));
         this.exploreViewModel = exploreViewModel;
-        job = new BackgroundJob<>(threads);
+        schedulerJob = new BackgroundJob<>(threads);
     }
 
-    /// True while the view calls [#tick] at intervals.
+    /// True while the view calls [#playNextStep] at intervals.
     public BooleanProperty playingProperty() {
-        return playing;
+        return isPlaying;
     }
 
     /// True while a run is being computed.
-    public ReadOnlyBooleanProperty runningProperty() {
+    public ReadOnlyBooleanProperty schedulerRunningProperty() {
         return schedulerRunning.getReadOnlyProperty();
     }
 
     /// How the last run ended, if that is not evident; otherwise an empty string.
-    ReadOnlyStringProperty resultProperty() {
-        return result.getReadOnlyProperty();
+    ReadOnlyStringProperty resultMessageProperty() {
+        return resultMessage.getReadOnlyProperty();
     }
 
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.
-    public void tick() {
+    public void playNextStep() {
         var availableSteps = exploreViewModel.availableSteps();
-        var current = exploreViewModel.tree().map(ExplorationTree::current);
+        var currentNode = exploreViewModel.explorationTree().map(ExplorationTree::currentNode);
         if (schedulerRunning.get()
-                || current.isEmpty()
-                || !exploreViewModel.choices().isLoadedFor(current.get())) {
+                || currentNode.isEmpty()
+                || !exploreViewModel.actionList().isLoadedFor(currentNode.get())) {
             return;
         }
-        var nextOnPath =
-                current.get()
-                        .recentChild()
-                        .filter(next ->
-                                next.interventions()
+        var nextNodeOnPath =
+                currentNode
+                        .get()
+                        .lastVisitedChild()
+                        .filter(childNode ->
+                                childNode
+                                        .interventions()
                                         .equals(
-                                                current.get()
+                                                currentNode
+                                                        .get()
                                                         .interventions()
-                                                        .after(
-                                                                next.transition()
+                                                        .afterStep(
+                                                                childNode
+                                                                        .incomingTransition()
                                                                         .orElseThrow()
                                                                         .step())));
-        if (nextOnPath.isPresent()) {
-            exploreViewModel.forward();
+        if (nextNodeOnPath.isPresent()) {
+            exploreViewModel.stepForward();
         } else if (availableSteps.isPresent()) {
-            var scheduler = Scheduler.forPlayback(random.split());
-            start(
+            var scheduler = StepScheduler.forPlayback(random.split());
+            runScheduler(
                     _ ->
-                            state ->
-                                    state == availableSteps.get()
-                                            ? scheduler.next(state)
+                            stepsOfState ->
+                                    stepsOfState == availableSteps.get()
+                                            ? scheduler.chooseNextStep(stepsOfState)
                                             : Optional.empty(),
                     "");
         }
     }
 
-    public void runUntilQuiet() {
-        start(
-                _ -> Scheduler.untilQuiet(),
+    public void runUntilQuiescent() {
+        runScheduler(
+                _ -> StepScheduler.untilQuiescent(),
                 "The system is quiet. Fire a timeout or take an action to continue.");
     }
 
-    public void deliverAll() {
-        start(Scheduler::deliverAll, "No packet can be delivered.");
+    public void deliverAllPackets() {
+        runScheduler(StepScheduler::deliveringAllPackets, "No packet can be delivered.");
     }
 
     void fireTimeout(HostId host) {
-        start(
-                state -> Scheduler.fireTimeouts(host, state),
+        runScheduler(
+                stepsOfState -> StepScheduler.firingTimeouts(host, stepsOfState),
                 "A timeout of %s has no effect now.".formatted(host));
     }
 
@@ -112,61 +116,63 @@ public final class PlaybackViewModel {
     /// steps of the current state have been computed.
     ///
     /// @param noStepsMessage the message to show if the scheduler takes no step
-    private void start(Function<AvailableSteps, Scheduler> scheduler, String noStepsMessage) {
-        whenReady(state -> {
-            job.discard();
+    private void runScheduler(
+            Function<AvailableSteps, StepScheduler> schedulerFactory, String noStepsMessage) {
+        runWhenStepsLoaded(stepsOfState -> {
+            schedulerJob.discardRun();
             schedulerRunning.set(true);
-            job.start(
-                    (control, _) -> scheduler.apply(state).run(state, control),
+            schedulerJob.start(
+                    (jobControl, _) ->
+                            schedulerFactory.apply(stepsOfState).run(stepsOfState, jobControl),
                     _ -> {},
-                    steps -> finish(steps, noStepsMessage),
-                    thrown -> {
+                    steps -> addScheduledSteps(steps, noStepsMessage),
+                    failure -> {
                         schedulerRunning.set(false);
-                        playing.set(false);
-                        result.set(String.valueOf(thrown.getMessage()));
+                        isPlaying.set(false);
+                        resultMessage.set(String.valueOf(failure.getMessage()));
                     });
         });
     }
 
-    private void whenReady(Consumer<AvailableSteps> command) {
+    private void runWhenStepsLoaded(Consumer<AvailableSteps> command) {
         pendingCommand =
                 Optional.of(command)
                         .filter(_ ->
-                                exploreViewModel.choices().statusProperty().get()
-                                        == ChoicesViewModel.LoadStatus.WAITING);
+                                exploreViewModel.actionList().loadStatusProperty().get()
+                                        == ActionListViewModel.LoadStatus.WAITING);
         exploreViewModel.availableSteps().ifPresent(command);
     }
 
     void pause() {
         pendingCommand = Optional.empty();
-        playing.set(false);
+        isPlaying.set(false);
     }
 
     /// Adds the steps that the scheduler took to the exploration tree. One undo reverts them
     /// all.
-    private void finish(List<Scheduler.CheckedStep> steps, String noStepsMessage) {
+    private void addScheduledSteps(List<StepScheduler.CheckedStep> steps, String noStepsMessage) {
         schedulerRunning.set(false);
         if (steps.isEmpty()) {
-            result.set(noStepsMessage);
+            resultMessage.set(noStepsMessage);
             return;
         }
-        var tree = exploreViewModel.tree().orElseThrow();
+        var tree = exploreViewModel.explorationTree().orElseThrow();
         for (var step : steps) {
-            tree.step(step.offer());
-            tree.current().setClaimResults(step.claimResults());
+            tree.takeStep(step.enabledStep());
+            tree.currentNode().setClaimResults(step.claimResults());
         }
-        exploreViewModel.positionChanged();
+        exploreViewModel.onPositionChanged();
         if (!steps.getLast().claimResults().violations().isEmpty()) {
-            playing.set(false);
-        } else if (steps.size() == Scheduler.MAX_STEPS) {
-            result.set("The system is not quiet after %d steps.".formatted(steps.size()));
+            isPlaying.set(false);
+        } else if (steps.size() == StepScheduler.MAX_STEPS_PER_RUN) {
+            resultMessage.set("The system is not quiet after %d steps.".formatted(steps.size()));
         }
     }
 
     /// Discards a run that started at another position.
-    void positionChanged() {
-        job.discard();
+    void onPositionChanged() {
+        schedulerJob.discardRun();
         schedulerRunning.set(false);
-        result.set("");
+        resultMessage.set("");
     }
 }

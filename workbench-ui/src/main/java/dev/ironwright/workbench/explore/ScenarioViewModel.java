@@ -4,27 +4,27 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
-import dev.ironwright.protocols.loader.internal.source.InputFile;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.workbench.explore.scenario.OpenedScenario;
-import dev.ironwright.workbench.explore.scenario.ScenarioQuestions;
-import dev.ironwright.workbench.explore.scenario.TreeReader;
-import dev.ironwright.workbench.explore.scenario.TreeWriter;
+import dev.ironwright.workbench.explore.scenario.ScenarioQuiz;
+import dev.ironwright.workbench.explore.scenario.ScenarioTreeReader;
+import dev.ironwright.workbench.explore.scenario.ScenarioTreeWriter;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.files.Outputs;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Choosers;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -46,53 +46,61 @@ import java.util.stream.Collectors;
 /// scenario.
 public final class ScenarioViewModel {
 
-    private final ExploreViewModel explore;
-    private final Services services;
+    private final ExploreViewModel exploreViewModel;
+    private final BackendServices services;
     private final Threads threads;
-    private final Outputs outputs;
+    private final ExportWriter exportWriter;
     private final StringProperty title = new SimpleStringProperty("");
     private final StringProperty description = new SimpleStringProperty("");
-    private final ReadOnlyStringWrapper message = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper command = new ReadOnlyStringWrapper("");
-    private final Map<ExplorationTree, Metadata> metadataByTree = new HashMap<>();
+    private final ReadOnlyStringWrapper statusMessage = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper commandLine = new ReadOnlyStringWrapper("");
+    private final Map<ExplorationTree, ScenarioMetadata> metadataByTree = new HashMap<>();
 
     /// The contents of each exploration when it was last opened or saved.
-    private final Map<ExplorationTree, Contents> savedContents = new HashMap<>();
+    private final Map<ExplorationTree, ExplorationContents> savedContents = new HashMap<>();
 
-    private final ScenarioQuestions questions;
-    private String baseCommand = "";
-    private final BackgroundJob<Void> job;
+    private final ScenarioQuiz questions;
+    private String baseCommandLine = "";
+    private final BackgroundJob<Void> backgroundJob;
 
-    private record Metadata(String title, String description, String command, String baseCommand) {
-        private static final Metadata NONE = new Metadata("", "", "", "");
+    private record ScenarioMetadata(
+            String title, String description, String commandLine, String baseCommandLine) {
+        private static final ScenarioMetadata EMPTY = new ScenarioMetadata("", "", "", "");
     }
 
     /// The parts of an exploration that closing the window would discard.
-    private record Contents(
-            String text,
-            Set<ExplorationNode> steps,
-            Map<ExplorationNode, Interventions> interventions) {
-        private static final Contents NONE = new Contents("", Set.of(), Map.of());
+    private record ExplorationContents(
+            String descriptiveText,
+            Set<ExplorationNode> stepNodes,
+            Map<ExplorationNode, UserInterventions> interventionsByNode) {
+        private static final ExplorationContents EMPTY =
+                new ExplorationContents("", Set.of(), Map.of());
 
-        boolean isCoveredBy(Contents savedVersion) {
-            return text.equals(savedVersion.text)
-                    && savedVersion.steps.containsAll(steps)
-                    && savedVersion.interventions.entrySet().containsAll(interventions.entrySet());
+        boolean isContainedIn(ExplorationContents savedVersion) {
+            return descriptiveText.equals(savedVersion.descriptiveText)
+                    && savedVersion.stepNodes.containsAll(stepNodes)
+                    && savedVersion
+                            .interventionsByNode
+                            .entrySet()
+                            .containsAll(interventionsByNode.entrySet());
         }
     }
 
     ScenarioViewModel(
-            ExploreViewModel explore, Services services, Threads threads, Outputs outputs) {
-        this.outputs = outputs;
-        this.explore = explore;
+            ExploreViewModel exploreViewModel,
+            BackendServices services,
+            Threads threads,
+            ExportWriter exportWriter) {
+        this.exportWriter = exportWriter;
+        this.exploreViewModel = exploreViewModel;
         this.services = services;
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
-        questions = new ScenarioQuestions(threads, this::showUnlockedStates);
+        backgroundJob = new BackgroundJob<>(threads);
+        questions = new ScenarioQuiz(threads, this::showUnlockedStates);
     }
 
     /// The questions of an opened scenario.
-    public ScenarioQuestions questions() {
+    public ScenarioQuiz questions() {
         return questions;
     }
 
@@ -105,167 +113,184 @@ public final class ScenarioViewModel {
     }
 
     /// The outcome of the last open or save, or an empty string.
-    public ReadOnlyStringProperty messageProperty() {
-        return message.getReadOnlyProperty();
+    public ReadOnlyStringProperty statusMessageProperty() {
+        return statusMessage.getReadOnlyProperty();
     }
 
     /// The equivalent command line; empty if no exploration is open.
-    public ReadOnlyStringProperty commandProperty() {
-        return command.getReadOnlyProperty();
+    public ReadOnlyStringProperty commandLineProperty() {
+        return commandLine.getReadOnlyProperty();
     }
 
     /// Stores an exploration's title, description and command when the user switches away.
     void storeMetadata(ExplorationTree tree) {
         metadataByTree.put(
-                tree, new Metadata(title.get(), description.get(), command.get(), baseCommand));
+                tree,
+                new ScenarioMetadata(
+                        title.get(), description.get(), commandLine.get(), baseCommandLine));
     }
 
     /// Restores an exploration's title, description, command and quiz questions.
     void restoreMetadata(ExplorationSession session) {
         reset();
-        var metadata = metadataByTree.getOrDefault(session.tree(), Metadata.NONE);
+        var metadata = metadataByTree.getOrDefault(session.tree(), ScenarioMetadata.EMPTY);
         title.set(metadata.title());
         description.set(metadata.description());
-        baseCommand = metadata.baseCommand();
-        command.set(metadata.command());
-        questions.enter(session.tree());
-        if (metadataByTree.containsKey(session.tree()) && metadata.command().isEmpty()) {
-            startedFromModel(session.subject(), session.initial().getFirst());
+        baseCommandLine = metadata.baseCommandLine();
+        commandLine.set(metadata.commandLine());
+        questions.resumeQuiz(session.tree());
+        if (metadataByTree.containsKey(session.tree()) && metadata.commandLine().isEmpty()) {
+            onStartedFromModel(session.configuredModel(), session.initialStates().getFirst());
         }
     }
 
     /// Returns the stored title of an inactive exploration, or an empty string.
     String titleOf(ExplorationTree tree) {
-        return metadataByTree.getOrDefault(tree, Metadata.NONE).title();
+        return metadataByTree.getOrDefault(tree, ScenarioMetadata.EMPTY).title();
     }
 
-    /// Returns a command that switches to an exploration with unsaved steps or notes, if there is one.
-    public Optional<Runnable> findUnsaved() {
-        return explore.explorations().locations().stream()
-                .filter(each -> hasUnsavedChanges(each.session().tree()))
+    /// Returns a command that switches to an exploration with unsaved steps or notes, if there
+    /// is one.
+    public Optional<Runnable> findUnsavedExploration() {
+        return exploreViewModel.explorationHistory().explorationLocations().stream()
+                .filter(location -> hasUnsavedChanges(location.session().tree()))
                 .findFirst()
-                .map(each -> () -> explore.restorePosition(each));
+                .map(location -> () -> exploreViewModel.restorePosition(location));
     }
 
     private boolean hasUnsavedChanges(ExplorationTree tree) {
-        return !contentsOf(tree).isCoveredBy(savedContents.getOrDefault(tree, Contents.NONE));
+        return !contentsOf(tree)
+                .isContainedIn(savedContents.getOrDefault(tree, ExplorationContents.EMPTY));
     }
 
-    private Contents contentsOf(ExplorationTree tree) {
-        var isCurrent = explore.tree().filter(tree::equals).isPresent();
-        var metadata = metadataByTree.getOrDefault(tree, Metadata.NONE);
-        var heading =
-                isCurrent
+    private ExplorationContents contentsOf(ExplorationTree tree) {
+        var isCurrentTree = exploreViewModel.explorationTree().filter(tree::equals).isPresent();
+        var metadata = metadataByTree.getOrDefault(tree, ScenarioMetadata.EMPTY);
+        var titleAndDescription =
+                isCurrentTree
                         ? title.get() + "\n" + description.get()
                         : metadata.title() + "\n" + metadata.description();
-        var notes = tree.nodes().stream().flatMap(node -> node.notes().stream()).toList();
-        return new Contents(
-                (heading + "\n" + String.join("\n", notes)).strip(),
-                tree.nodes().stream().filter(node -> node.depth() > 0).collect(Collectors.toSet()),
-                tree.nodes().stream()
+        var notes = tree.allNodes().stream().flatMap(node -> node.notes().stream()).toList();
+        return new ExplorationContents(
+                (titleAndDescription + "\n" + String.join("\n", notes)).strip(),
+                tree.allNodes().stream()
+                        .filter(node -> node.depth() > 0)
+                        .collect(Collectors.toSet()),
+                tree.allNodes().stream()
                         .filter(node -> !node.interventions().equals(node.inheritedInterventions()))
                         .collect(Collectors.toMap(node -> node, ExplorationNode::interventions)));
     }
 
     void reset() {
-        job.discard();
+        backgroundJob.discardRun();
         title.set("");
         description.set("");
-        message.set("");
-        command.set("");
-        baseCommand = "";
-        questions.leave();
+        statusMessage.set("");
+        commandLine.set("");
+        baseCommandLine = "";
+        questions.leaveQuiz();
     }
 
     /// Computes the equivalent command for an exploration that starts from the model.
-    void startedFromModel(Subject subject, GlobalState initialState) {
-        job.add(
-                () -> commandForInitialState(subject, initialState),
-                text -> {
-                    if (command.get().isEmpty()) {
-                        baseCommand = text;
-                        command.set(text);
+    void onStartedFromModel(ConfiguredModel configuredModel, GlobalState initialState) {
+        backgroundJob.addTask(
+                () -> commandForInitialState(configuredModel, initialState),
+                initialCommandLine -> {
+                    if (commandLine.get().isEmpty()) {
+                        baseCommandLine = initialCommandLine;
+                        commandLine.set(initialCommandLine);
                     }
                 },
-                thrown -> message.set(String.valueOf(thrown.getMessage())));
+                failure -> statusMessage.set(String.valueOf(failure.getMessage())));
     }
 
     /// Extends the equivalent command after a shortest-path search from the initial state.
     ///
-    /// @param option the search's command-line option, such as `--goal NAME`
-    void appendSearchOption(String option) {
-        if (!baseCommand.isEmpty()) {
-            command.set((baseCommand + " " + option).strip());
+    /// @param searchOption the search's command-line option, such as `--goal NAME`
+    void appendSearchOption(String searchOption) {
+        if (!baseCommandLine.isEmpty()) {
+            commandLine.set((baseCommandLine + " " + searchOption).strip());
         }
     }
 
     /// Records that an exploration starts from a check's trace, so it has no unsaved steps.
-    void startedFromTrace(Subject subject, ExplorationTree tree) {
+    void onStartedFromTrace(ConfiguredModel configuredModel, ExplorationTree tree) {
         savedContents.put(tree, contentsOf(tree));
-        command.set(subject.command());
+        commandLine.set(configuredModel.commandLine());
     }
 
-    private static String commandForInitialState(Subject subject, GlobalState initialState) {
-        var start =
-                Scenario.of(
+    private static String commandForInitialState(
+            ConfiguredModel configuredModel, GlobalState initialState) {
+        var emptyScenario =
+                Scenario.fromTrace(
                         "",
                         "",
-                        subject.modelNameOrPath(),
-                        subject.instance(),
+                        configuredModel.modelNameOrPath(),
+                        configuredModel.instance(),
                         new Trace(initialState, List.of()));
         return new CommandLineBuilder("scenario")
-                .parameter(subject.modelNameOrPath())
-                .classPath(Loader.classPath(subject.instance().model()))
-                .settings(subject.modelNameOrPath().contains(":") ? Map.of() : start.settings())
-                .option("--network", start.network().map(Network::label))
+                .addArgument(configuredModel.modelNameOrPath())
+                .addClassPath(Loader.classPath(configuredModel.instance().model()))
+                .addBoundSettings(
+                        configuredModel.modelNameOrPath().contains(":")
+                                ? Map.of()
+                                : emptyScenario.boundSettings())
+                .addOption("--network", emptyScenario.network().map(Network::label))
                 .toString();
     }
 
     /// Opens a scenario file.
-    public void open(Path file) {
+    public void openScenario(Path file) {
         var folder = file.toAbsolutePath().resolveSibling("");
-        open(() -> {
-            var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
-            var model = ModelPlace.in(folder, scenario.model()).orElse(scenario.model());
-            return open(scenario, model, file.toString());
+        openScenario(() -> {
+            var scenario = Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
+            var resolvedModelName =
+                    ModelPlace.in(folder, scenario.modelName()).orElse(scenario.modelName());
+            return openScenario(scenario, resolvedModelName, file.toString());
         });
     }
 
     /// Opens a bundled scenario.
     ///
-    /// @param name the scenario's command-line name
-    public void open(String name, String text) {
-        open(() -> {
-            var scenario = Scenario.parse(name, text);
-            return open(scenario, scenario.model(), name);
+    /// @param scenarioName the scenario's command-line name
+    public void openScenario(String scenarioName, String scenarioText) {
+        openScenario(() -> {
+            var scenario = Scenario.parse(scenarioName, scenarioText);
+            return openScenario(scenario, scenario.modelName(), scenarioName);
         });
     }
 
-    private void open(Threads.Task<OpenedScenario> serializationTask) {
-        message.set("");
-        job.start(
+    private void openScenario(Threads.Task<OpenedScenario> loadTask) {
+        statusMessage.set("");
+        backgroundJob.start(
                 () -> {
-                    var openedScenario = serializationTask.run();
-                    return Map.entry(openedScenario, TreeReader.read(openedScenario));
+                    var openedScenario = loadTask.run();
+                    return Map.entry(openedScenario, ScenarioTreeReader.readTree(openedScenario));
                 },
-                loadedTree -> showScenario(loadedTree.getKey(), loadedTree.getValue()),
-                thrown -> message.set("The scenario cannot be opened: " + thrown.getMessage()));
+                scenarioAndTree ->
+                        showScenario(scenarioAndTree.getKey(), scenarioAndTree.getValue()),
+                failure ->
+                        statusMessage.set(
+                                "The scenario cannot be opened: " + failure.getMessage()));
     }
 
-    private OpenedScenario open(Scenario scenario, String modelNameOrPath, String name) {
-        var model = services.opener().open(modelNameOrPath);
+    private OpenedScenario openScenario(
+            Scenario scenario, String modelNameOrPath, String scenarioName) {
+        var openedModel = services.modelLoader().open(modelNameOrPath);
         var variantSettings =
-                model.variant().map(Variant::settings).orElse(Map.<String, String>of());
-        var instance = scenario.instance(model.model(), variantSettings);
-        var command = new CommandLineBuilder("scenario").parameter(name).toString();
-        var subject = new Subject(modelNameOrPath, model, instance, Plan.DEFAULT, command);
-        var exploredModel = new ExploredModel(services.explore(), instance, Plan.DEFAULT);
+                openedModel.variant().map(Variant::settings).orElse(Map.<String, String>of());
+        var instance = scenario.instantiate(openedModel.model(), variantSettings);
+        var commandLine = new CommandLineBuilder("scenario").addArgument(scenarioName).toString();
+        var configuredModel =
+                new ConfiguredModel(
+                        modelNameOrPath, openedModel, instance, Plan.DEFAULT, commandLine);
+        var exploredModel = new ExploredModel(services.explorerFactory(), instance, Plan.DEFAULT);
         var exploration = exploredModel.exploration(false);
         return new OpenedScenario(
                 scenario,
-                subject,
+                configuredModel,
                 exploredModel,
-                exploration.initial(),
+                exploration.initialStates(),
                 exploration.replay(scenario));
     }
 
@@ -273,114 +298,119 @@ public final class ScenarioViewModel {
     /// state, shows the error instead. If a quiz question precedes the first state, shows only
     /// that question.
     private void showScenario(OpenedScenario openedScenario, Optional<ExplorationTree> loadedTree) {
-        var replayResult = openedScenario.replayed();
-        if (replayResult.trace().isEmpty() && replayResult.stop().isPresent()) {
-            message.set(
+        var replayResult = openedScenario.replayResult();
+        if (replayResult.trace().isEmpty() && replayResult.earlyStop().isPresent()) {
+            statusMessage.set(
                     "The scenario cannot be replayed: "
-                            + String.join("\n", replayResult.problems()));
+                            + String.join("\n", replayResult.failureMessages()));
             return;
         }
         if (replayResult.trace().isEmpty()) {
-            explore.close();
-            questions.start(openedScenario, Optional.empty());
+            exploreViewModel.closeExploration();
+            questions.startQuiz(openedScenario, Optional.empty());
             return;
         }
         var tree = loadedTree.orElseThrow();
-        explore.open(
+        exploreViewModel.openSession(
                 new ExplorationSession(
-                        openedScenario.subject(),
-                        openedScenario.model(),
-                        openedScenario.initial(),
+                        openedScenario.configuredModel(),
+                        openedScenario.exploredModel(),
+                        openedScenario.initialStates(),
                         tree));
-        questions.start(openedScenario, Optional.of(tree));
+        questions.startQuiz(openedScenario, Optional.of(tree));
         title.set(openedScenario.scenario().title());
-        description.set(openedScenario.scenario().story());
+        description.set(openedScenario.scenario().description());
         savedContents.put(tree, contentsOf(tree));
-        baseCommand = "";
-        command.set(openedScenario.subject().command());
-        message.set(
+        baseCommandLine = "";
+        commandLine.set(openedScenario.configuredModel().commandLine());
+        statusMessage.set(
                 replayResult.passed()
                         ? ""
                         : "The scenario does not match the model: "
-                                + String.join("\n", replayResult.problems()));
+                                + String.join("\n", replayResult.failureMessages()));
     }
 
     /// Reveals the next states of the scenario after a quiz question was answered correctly.
     /// In presentation mode, the selection moves forward by only one step.
     private void showUnlockedStates(OpenedScenario openedScenario) {
-        var tree = explore.tree();
-        var trace = openedScenario.replayed().trace();
+        var tree = exploreViewModel.explorationTree();
+        var trace = openedScenario.replayResult().trace();
         if (tree.isEmpty() || trace.isEmpty()) {
-            questions.start(openedScenario, Optional.empty());
-            open(() -> openedScenario);
+            questions.startQuiz(openedScenario, Optional.empty());
+            openScenario(() -> openedScenario);
             return;
         }
-        questions.start(openedScenario, tree);
-        if (explore.presentingProperty().get()) {
-            int next = tree.get().current().depth() + 1;
-            withoutUnsavedChanges(
+        questions.startQuiz(openedScenario, tree);
+        if (exploreViewModel.presentationModeProperty().get()) {
+            int nextDepth = tree.get().currentNode().depth() + 1;
+            runWithoutMarkingUnsaved(
                     tree.get(),
                     () -> {
-                        TreeReader.extend(openedScenario, tree.get());
-                        explore.addTrace(
-                                trace.get(), nodes -> nodes.get(Math.min(next, nodes.size() - 1)));
+                        ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get());
+                        exploreViewModel.addTrace(
+                                trace.get(),
+                                nodes -> nodes.get(Math.min(nextDepth, nodes.size() - 1)));
                     });
             return;
         }
-        TreeReader.extend(openedScenario, tree.get());
-        explore.addTrace(trace.get(), List::getLast);
-        if (openedScenario.replayed().next().isEmpty()) {
-            message.set("All questions are answered. Continue exploring, or save your answers.");
+        ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get());
+        exploreViewModel.addTrace(trace.get(), List::getLast);
+        if (openedScenario.replayResult().firstUnsolvedQuestion().isEmpty()) {
+            statusMessage.set(
+                    "All questions are answered. Continue exploring, or save your answers.");
         }
     }
 
     /// Replaces the current state's notes. A blank text removes them.
-    public void setNote(String text) {
-        explore.tree()
+    public void setNote(String noteText) {
+        exploreViewModel
+                .explorationTree()
                 .ifPresent(tree -> {
-                    var node = tree.current();
+                    var node = tree.currentNode();
                     node.clearNotes();
-                    if (!text.isBlank()) {
-                        node.annotate(new Line.Note(0, text.strip()));
+                    if (!noteText.isBlank()) {
+                        node.addAnnotation(new ScenarioLine.NoteLine(0, noteText.strip()));
                     }
-                    explore.notesChanged();
+                    exploreViewModel.onNotesChanged();
                 });
     }
 
     /// Prompts for a file, and saves the tree there.
-    public void saveAs(Choosers choosers) {
+    public void saveAs(FileChoosers fileChoosers) {
         var fileName =
                 title.get()
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", "");
-        choosers.saveScenario((fileName.isEmpty() ? "my" : fileName) + ".scenario")
-                .ifPresent(file -> save(file, () -> saveAs(choosers)));
+        fileChoosers
+                .chooseScenarioSaveFile((fileName.isEmpty() ? "my" : fileName) + ".scenario")
+                .ifPresent(file -> save(file, () -> saveAs(fileChoosers)));
     }
 
     /// Runs a change that adds nothing worth saving to a tree.
-    void withoutUnsavedChanges(ExplorationTree tree, Runnable change) {
+    void runWithoutMarkingUnsaved(ExplorationTree tree, Runnable treeChange) {
         boolean wasSaved = !hasUnsavedChanges(tree);
-        change.run();
+        treeChange.run();
         if (wasSaved) {
             savedContents.put(tree, contentsOf(tree));
         }
-        message.set("");
+        statusMessage.set("");
     }
 
     /// Writes the whole tree to a file, as a scenario of the current path.
     ///
     /// @param chooseAnotherFile asks for another file, when this one should not be replaced
     public void save(Path file, Runnable chooseAnotherFile) {
-        explore.sessionProperty()
+        exploreViewModel
+                .sessionProperty()
                 .get()
                 .ifPresent(session ->
                         threads.submit(
                                 serializationTask(session, file),
-                                text ->
-                                        outputs.write(
-                                                Map.of(file, text),
-                                                new Outputs.Callbacks(
+                                scenarioText ->
+                                        exportWriter.writeTexts(
+                                                Map.of(file, scenarioText),
+                                                new ExportWriter.WriteCallbacks(
                                                         () -> markSaved(file, session.tree()),
                                                         this::showSaveError,
                                                         chooseAnotherFile)),
@@ -389,30 +419,34 @@ public final class ScenarioViewModel {
 
     private void markSaved(Path file, ExplorationTree tree) {
         savedContents.put(tree, contentsOf(tree));
-        baseCommand = "";
-        command.set(new CommandLineBuilder("scenario").parameter(file.toString()).toString());
-        message.set("Saved: " + file);
+        baseCommandLine = "";
+        commandLine.set(new CommandLineBuilder("scenario").addArgument(file.toString()).toString());
+        statusMessage.set("Saved: " + file);
     }
 
-    private void showSaveError(Throwable thrown) {
-        message.set("The scenario cannot be saved: " + thrown.getMessage());
+    private void showSaveError(Throwable failure) {
+        statusMessage.set("The scenario cannot be saved: " + failure.getMessage());
     }
 
     private Threads.Task<String> serializationTask(ExplorationSession session, Path file) {
-        var writer = new TreeWriter(session);
+        var treeWriter = new ScenarioTreeWriter(session);
         var hiddenLines = questions.hiddenLines(session.tree());
-        var heading = title.get().isBlank() ? titleFromFileName(file) : title.get();
+        var scenarioTitle = title.get().isBlank() ? titleFromFileName(file) : title.get();
         var descriptionText = description.get();
         // A model in or below the scenario's folder is named relative to it.
         var folder = file.toAbsolutePath().resolveSibling("") + File.separator;
-        var modelNameOrPath = session.subject().modelNameOrPath();
-        var model =
+        var modelNameOrPath = session.configuredModel().modelNameOrPath();
+        var relativeModelName =
                 modelNameOrPath.startsWith(folder)
                         ? modelNameOrPath
                                 .substring(folder.length())
                                 .replace(File.separatorChar, '/')
                         : modelNameOrPath;
-        return () -> writer.scenario(heading, descriptionText, model, hiddenLines).text();
+        return () ->
+                treeWriter
+                        .buildScenario(
+                                scenarioTitle, descriptionText, relativeModelName, hiddenLines)
+                        .toText();
     }
 
     private static String titleFromFileName(Path file) {

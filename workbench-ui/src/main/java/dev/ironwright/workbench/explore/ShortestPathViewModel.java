@@ -4,12 +4,12 @@ import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.scenario.PathFinder.Way;
+import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Exploration.Target;
+import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -24,165 +24,183 @@ import java.util.Optional;
 public final class ShortestPathViewModel {
 
     /// The status of the shortest-path search.
-    public sealed interface State {
+    public sealed interface SearchStatus {
 
-        record Idle() implements State {}
+        record Idle() implements SearchStatus {}
 
         /// The search is running. Its statistics are absent until the first progress report.
-        record Searching(Target target, Optional<Census> census) implements State {}
+        record Searching(SearchTarget searchTarget, Optional<Census> searchStatistics)
+                implements SearchStatus {}
 
         /// The search has ended, with a message for the user.
-        record Finished(String text, boolean succeeded) implements State {}
+        record Finished(String message, boolean succeeded) implements SearchStatus {}
     }
 
     private final ExploreViewModel exploreViewModel;
-    private final BackgroundJob<Progress.Snapshot> job;
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Idle());
+    private final BackgroundJob<Progress.Snapshot> searchJob;
+    private final ReadOnlyObjectWrapper<SearchStatus> searchStatus =
+            new ReadOnlyObjectWrapper<>(new SearchStatus.Idle());
 
     ShortestPathViewModel(ExploreViewModel exploreViewModel, Threads threads) {
         this.exploreViewModel = exploreViewModel;
-        job = new BackgroundJob<>(threads);
+        searchJob = new BackgroundJob<>(threads);
     }
 
-    public ReadOnlyObjectProperty<State> stateProperty() {
-        return state.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<SearchStatus> searchStatusProperty() {
+        return searchStatus.getReadOnlyProperty();
     }
 
     /// Returns the possible search targets: the model's goals, then violations of its claims.
-    public List<Target> targets() {
-        var model = exploreViewModel.subject().map(subject -> subject.instance().model());
-        var names = model.map(it -> it.claims().stream().map(ClaimType::name)).stream();
-        var claimNames = names.flatMap(it -> it).toList();
-        var targets = new java.util.ArrayList<Target>();
-        for (var name : claimNames) {
-            if (ClaimKind.of(model.orElseThrow(), name) == ClaimKind.GOAL) {
-                targets.add(new Target.Goal(name));
+    public List<SearchTarget> searchTargets() {
+        var model =
+                exploreViewModel
+                        .configuredModel()
+                        .map(configuredModel -> configuredModel.instance().model());
+        var claimNameStreams = model.map(it -> it.claims().stream().map(ClaimType::name)).stream();
+        var claimNames = claimNameStreams.flatMap(it -> it).toList();
+        var searchTargets = new java.util.ArrayList<SearchTarget>();
+        for (var claimName : claimNames) {
+            if (ClaimKind.of(model.orElseThrow(), claimName) == ClaimKind.GOAL) {
+                searchTargets.add(new SearchTarget.Goal(claimName));
             }
         }
-        for (var name : claimNames) {
-            switch (ClaimKind.of(model.orElseThrow(), name)) {
+        for (var claimName : claimNames) {
+            switch (ClaimKind.of(model.orElseThrow(), claimName)) {
                 case INVARIANT, STEP_INVARIANT, REFINEMENT ->
-                        targets.add(new Target.Violation(name));
+                        searchTargets.add(new SearchTarget.Violation(claimName));
                 case GOAL, CONSTRAINT, FINAL, TEMPORAL, CHAIN -> {}
             }
         }
-        if (targets.stream().filter(Target.Violation.class::isInstance).count() > 1) {
-            targets.add(new Target.AnyViolation());
+        if (searchTargets.stream().filter(SearchTarget.Violation.class::isInstance).count() > 1) {
+            searchTargets.add(new SearchTarget.AnyViolation());
         }
-        return targets;
+        return searchTargets;
     }
 
     /// Starts a search, unless one is running.
-    public void search(Target target) {
+    public void startSearch(SearchTarget searchTarget) {
         var session = exploreViewModel.sessionProperty().get();
         if (session.isEmpty()
                 || exploreViewModel.isSearchDisabled()
-                || state.get() instanceof State.Searching) {
+                || searchStatus.get() instanceof SearchStatus.Searching) {
             return;
         }
-        var from = session.get().tree().current();
-        state.set(new State.Searching(target, Optional.empty()));
-        job.start(
-                (control, progress) ->
+        var startNode = session.get().tree().currentNode();
+        searchStatus.set(new SearchStatus.Searching(searchTarget, Optional.empty()));
+        searchJob.start(
+                (jobControl, progress) ->
                         session.get()
-                                .model()
-                                .exploration(from.outOfBounds())
+                                .exploredModel()
+                                .exploration(startNode.isOutOfBounds())
                                 .shortestPath(
-                                        from.state(),
-                                        target,
-                                        control,
-                                        BackgroundJob.snapshots(progress)),
-                progress -> state.set(new State.Searching(target, Optional.of(progress.census()))),
-                result -> showResult(from, target, result),
-                thrown ->
-                        state.set(new State.Finished(String.valueOf(thrown.getMessage()), false)));
+                                        startNode.state(),
+                                        searchTarget,
+                                        jobControl,
+                                        BackgroundJob.snapshotListener(progress)),
+                progress ->
+                        searchStatus.set(
+                                new SearchStatus.Searching(
+                                        searchTarget, Optional.of(progress.census()))),
+                searchResult -> showResult(startNode, searchTarget, searchResult),
+                failure ->
+                        searchStatus.set(
+                                new SearchStatus.Finished(
+                                        String.valueOf(failure.getMessage()), false)));
     }
 
     /// Stops any running search, and discards its result.
     public void cancel() {
-        job.discard();
-        state.set(new State.Idle());
+        searchJob.discardRun();
+        searchStatus.set(new SearchStatus.Idle());
     }
 
     /// Clears the last search's message after a move. A running search continues.
-    void positionChanged() {
-        if (state.get() instanceof State.Finished) {
-            state.set(new State.Idle());
+    void onPositionChanged() {
+        if (searchStatus.get() instanceof SearchStatus.Finished) {
+            searchStatus.set(new SearchStatus.Idle());
         }
     }
 
-    private void showResult(ExplorationNode from, Target target, Way result) {
-        switch (result) {
-            case Way.Found(var trace, var violated) -> {
-                appendToTree(from, trace);
-                if (from.depth() == 0) {
-                    exploreViewModel.scenario().appendSearchOption(commandLineOption(target));
+    private void showResult(
+            ExplorationNode startNode, SearchTarget searchTarget, PathResult searchResult) {
+        switch (searchResult) {
+            case PathResult.PathFound(var trace, var violation) -> {
+                appendToTree(startNode, trace);
+                if (startNode.depth() == 0) {
+                    exploreViewModel.scenario().appendSearchOption(commandLineOption(searchTarget));
                 }
-                var outcome =
-                        violated.map(it -> it.property() + " is violated").orElse(describe(target));
-                state.set(new State.Finished(successMessage(outcome, trace), true));
+                var outcomeText =
+                        violation
+                                .map(it -> it.property() + " is violated")
+                                .orElse(describeTarget(searchTarget));
+                searchStatus.set(
+                        new SearchStatus.Finished(successMessage(outcomeText, trace), true));
             }
-            case Way.None(var census) ->
-                    state.set(
-                            new State.Finished(
+            case PathResult.Unreachable(var searchStatistics) ->
+                    searchStatus.set(
+                            new SearchStatus.Finished(
                                     ("No state where %s is reachable from here (states"
                                                     + " explored: %,d).")
-                                            .formatted(describe(target), census.distinct()),
+                                            .formatted(
+                                                    describeTarget(searchTarget),
+                                                    searchStatistics.distinct()),
                                     false));
-            case Way.Unknown(var limit, var census) ->
-                    state.set(
-                            new State.Finished(
+            case PathResult.Inconclusive(var reachedLimit, var searchStatistics) ->
+                    searchStatus.set(
+                            new SearchStatus.Finished(
                                     ("No state where %s was found before the search"
                                                     + " stopped (%s limit, %,d states explored).")
                                             .formatted(
-                                                    describe(target),
-                                                    limit.name().toLowerCase(Locale.ROOT),
-                                                    census.distinct()),
+                                                    describeTarget(searchTarget),
+                                                    reachedLimit.name().toLowerCase(Locale.ROOT),
+                                                    searchStatistics.distinct()),
                                     false));
-            case Way.Failed(var error, var trace) -> {
-                trace.ifPresent(errorTrace -> appendToTree(from, errorTrace));
-                state.set(new State.Finished("Model error: " + error.what(), false));
+            case PathResult.ModelFailed(var error, var trace) -> {
+                trace.ifPresent(errorTrace -> appendToTree(startNode, errorTrace));
+                searchStatus.set(new SearchStatus.Finished("Model error: " + error.what(), false));
             }
         }
     }
 
     /// Adds the path that the search found to the exploration tree. Selects its last state,
     /// unless the user selected another state while the search was running.
-    private void appendToTree(ExplorationNode from, Trace suffix) {
-        var fullTrace = from.trace();
-        for (var step : suffix.transitions()) {
+    private void appendToTree(ExplorationNode startNode, Trace foundPath) {
+        var fullTrace = startNode.traceFromRoot();
+        for (var step : foundPath.transitions()) {
             fullTrace = fullTrace.then(step);
         }
-        var movedTo =
-                exploreViewModel.tree().map(ExplorationTree::current).filter(node -> node != from);
-        exploreViewModel.addTrace(fullTrace, nodes -> movedTo.orElse(nodes.getLast()));
+        var userSelectedNode =
+                exploreViewModel
+                        .explorationTree()
+                        .map(ExplorationTree::currentNode)
+                        .filter(node -> node != startNode);
+        exploreViewModel.addTrace(fullTrace, nodes -> userSelectedNode.orElse(nodes.getLast()));
     }
 
-    private static String successMessage(String outcome, Trace trace) {
+    private static String successMessage(String outcomeText, Trace trace) {
         return switch (trace.transitions().size()) {
-            case 0 -> "In the current state, %s.".formatted(outcome);
-            case 1 -> "After 1 step, %s.".formatted(outcome);
-            default -> "After %d steps, %s.".formatted(trace.transitions().size(), outcome);
+            case 0 -> "In the current state, %s.".formatted(outcomeText);
+            case 1 -> "After 1 step, %s.".formatted(outcomeText);
+            default -> "After %d steps, %s.".formatted(trace.transitions().size(), outcomeText);
         };
     }
 
     /// Returns the command-line option that searches for the target, or an empty string if
     /// there is no such option.
-    private static String commandLineOption(Target target) {
-        return switch (target) {
-            case Target.Goal(var name) -> "--goal " + name;
-            case Target.Violation(var claim) -> "--violation " + claim;
-            case Target.AnyViolation _ -> "";
+    private static String commandLineOption(SearchTarget searchTarget) {
+        return switch (searchTarget) {
+            case SearchTarget.Goal(var goalName) -> "--goal " + goalName;
+            case SearchTarget.Violation(var claimName) -> "--violation " + claimName;
+            case SearchTarget.AnyViolation _ -> "";
         };
     }
 
     /// Describes the target as a clause, such as `Agreement is violated`.
-    static String describe(Target target) {
-        return switch (target) {
-            case Target.Goal(var name) -> "the goal " + name + " is met";
-            case Target.Violation(var claim) -> claim + " is violated";
-            case Target.AnyViolation _ -> "a claim is violated";
+    static String describeTarget(SearchTarget searchTarget) {
+        return switch (searchTarget) {
+            case SearchTarget.Goal(var goalName) -> "the goal " + goalName + " is met";
+            case SearchTarget.Violation(var claimName) -> claimName + " is violated";
+            case SearchTarget.AnyViolation _ -> "a claim is violated";
         };
     }
 }

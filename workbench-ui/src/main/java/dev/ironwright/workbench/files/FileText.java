@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 
 /// A file's text with the encoding, byte order mark and line endings that saving must preserve.
 ///
-/// @param raw the text with its original line endings, without the byte order mark
+/// @param rawText the text with its original line endings, without the byte order mark
 /// @param hasByteOrderMark whether the file starts with a byte order mark
-public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
+public record FileText(String rawText, Charset charset, boolean hasByteOrderMark) {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
@@ -54,53 +54,61 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
     }
 
     /// Returns the text with all line endings converted to `\n`.
-    public String text() {
-        return LINE_END.matcher(raw).replaceAll("\n");
+    public String normalizedText() {
+        return LINE_END.matcher(rawText).replaceAll("\n");
     }
 
     /// Returns the file with new text. Lines before and after the changed region keep their
     /// endings, and the others get the file's most common ending.
     public FileText withText(String text) {
-        var endings = LINE_END.matcher(raw).results().map(MatchResult::group).toList();
-        if (endings.stream().allMatch("\n"::equals)) {
+        var lineEndings = LINE_END.matcher(rawText).results().map(MatchResult::group).toList();
+        if (lineEndings.stream().allMatch("\n"::equals)) {
             return new FileText(text, charset, hasByteOrderMark);
         }
-        return new FileText(restoreLineEndings(text, endings), charset, hasByteOrderMark);
+        return new FileText(restoreLineEndings(text, lineEndings), charset, hasByteOrderMark);
     }
 
-    private String restoreLineEndings(String text, List<String> endings) {
-        var oldLines = List.of(text().split("\n", -1));
+    private String restoreLineEndings(String text, List<String> lineEndings) {
+        var oldLines = List.of(normalizedText().split("\n", -1));
         var newLines = List.of(text.split("\n", -1));
-        int maxCommon = Math.min(oldLines.size(), newLines.size());
-        int prefix = 0;
-        while (prefix < maxCommon && oldLines.get(prefix).equals(newLines.get(prefix))) {
-            prefix++;
+        int maxCommonLineCount = Math.min(oldLines.size(), newLines.size());
+        int commonPrefixLineCount = 0;
+        while (commonPrefixLineCount < maxCommonLineCount
+                && oldLines.get(commonPrefixLineCount)
+                        .equals(newLines.get(commonPrefixLineCount))) {
+            commonPrefixLineCount++;
         }
-        int suffix = 0;
-        while (suffix < maxCommon - prefix
-                && oldLines.get(oldLines.size() - 1 - suffix)
-                        .equals(newLines.get(newLines.size() - 1 - suffix))) {
-            suffix++;
+        int commonSuffixLineCount = 0;
+        while (commonSuffixLineCount < maxCommonLineCount - commonPrefixLineCount
+                && oldLines.get(oldLines.size() - 1 - commonSuffixLineCount)
+                        .equals(newLines.get(newLines.size() - 1 - commonSuffixLineCount))) {
+            commonSuffixLineCount++;
         }
-        var mostCommonEnding = mostCommonEnding(endings);
-        var result = new StringBuilder(newLines.getFirst());
+        var mostCommonEnding = mostCommonEnding(lineEndings);
+        var restoredText = new StringBuilder(newLines.getFirst());
         for (int i = 1; i < newLines.size(); i++) {
             // Find the original ending of the previous line.
-            int oldIndex = i - 1 < prefix ? i - 1 : i - 1 + oldLines.size() - newLines.size();
-            boolean lineUnchanged = i - 1 < prefix || i - 1 >= newLines.size() - suffix;
-            result.append(
-                            lineUnchanged && oldIndex < endings.size()
-                                    ? endings.get(oldIndex)
+            int oldLineIndex =
+                    i - 1 < commonPrefixLineCount
+                            ? i - 1
+                            : i - 1 + oldLines.size() - newLines.size();
+            boolean lineUnchanged =
+                    i - 1 < commonPrefixLineCount
+                            || i - 1 >= newLines.size() - commonSuffixLineCount;
+            restoredText
+                    .append(
+                            lineUnchanged && oldLineIndex < lineEndings.size()
+                                    ? lineEndings.get(oldLineIndex)
                                     : mostCommonEnding)
                     .append(newLines.get(i));
         }
-        return result.toString();
+        return restoredText.toString();
     }
 
-    private static String mostCommonEnding(List<String> endings) {
-        long crlfCount = endings.stream().filter("\r\n"::equals).count();
-        long crCount = endings.stream().filter("\r"::equals).count();
-        long lfCount = endings.size() - crlfCount - crCount;
+    private static String mostCommonEnding(List<String> lineEndings) {
+        long crlfCount = lineEndings.stream().filter("\r\n"::equals).count();
+        long crCount = lineEndings.stream().filter("\r"::equals).count();
+        long lfCount = lineEndings.size() - crlfCount - crCount;
         return crlfCount >= lfCount && crlfCount >= crCount
                 ? "\r\n"
                 : lfCount >= crCount ? "\n" : "\r";
@@ -109,13 +117,15 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
     /// Returns the encoded contents.
     ///
     /// @throws IOException if the encoding cannot represent a character
-    public byte[] bytes() throws IOException {
+    public byte[] encodedBytes() throws IOException {
         try {
             var bytes =
                     charset.newEncoder()
                             .encode(
                                     CharBuffer.wrap(
-                                            hasByteOrderMark ? BYTE_ORDER_MARK + raw : raw));
+                                            hasByteOrderMark
+                                                    ? BYTE_ORDER_MARK + rawText
+                                                    : rawText));
             var encodedBytes = new byte[bytes.remaining()];
             bytes.get(encodedBytes);
             return encodedBytes;

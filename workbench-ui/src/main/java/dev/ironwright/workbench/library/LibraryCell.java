@@ -19,55 +19,65 @@ import java.util.function.Consumer;
 /// Renders a library entry's name and its description, truncated to fit.
 final class LibraryCell extends TreeCell<LibraryItem> {
 
-    private final Consumer<String> removeRecent;
+    private final Consumer<String> onRemoveRecentFile;
 
-    LibraryCell(Consumer<String> removeRecent) {
-        this.removeRecent = removeRecent;
+    LibraryCell(Consumer<String> onRemoveRecentFile) {
+        this.onRemoveRecentFile = onRemoveRecentFile;
         getStyleClass().add("library-cell");
         // Cells are as wide as the tree. The tooltip shows any truncated text.
         setPrefWidth(0);
-        Buttons.showHelp(this);
+        Buttons.showHelpOnHover(this);
     }
 
     @Override
-    protected void updateItem(@Nullable LibraryItem item, boolean empty) {
-        super.updateItem(item, empty);
+    protected void updateItem(@Nullable LibraryItem libraryItem, boolean isEmpty) {
+        super.updateItem(libraryItem, isEmpty);
         setText(null);
-        setGraphic(empty || item == null ? null : graphic(item));
+        setGraphic(isEmpty || libraryItem == null ? null : createGraphic(libraryItem));
         setTooltip(null);
-        setAccessibleHelp(empty || item == null || item.detail().isEmpty() ? null : item.detail());
+        setAccessibleHelp(
+                isEmpty || libraryItem == null || libraryItem.description().isEmpty()
+                        ? null
+                        : libraryItem.description());
         setContextMenu(
-                !empty && item != null && item.kind() == LibraryItem.Kind.FILE ? menu(item) : null);
+                !isEmpty && libraryItem != null && libraryItem.kind() == LibraryItem.ItemKind.FILE
+                        ? createContextMenu(libraryItem)
+                        : null);
     }
 
-    private ContextMenu menu(LibraryItem item) {
-        var entry = new MenuItem("Remove from this list");
-        entry.setOnAction(_ -> removeRecent.accept(item.modelNameOrPath()));
-        return new ContextMenu(entry);
+    private ContextMenu createContextMenu(LibraryItem libraryItem) {
+        var removeMenuItem = new MenuItem("Remove from this list");
+        removeMenuItem.setOnAction(_ -> onRemoveRecentFile.accept(libraryItem.modelNameOrPath()));
+        return new ContextMenu(removeMenuItem);
     }
 
-    private static Node graphic(LibraryItem item) {
-        return switch (item.kind()) {
-            case HEADING -> label(item.title(), "library-heading");
-            case PROTOCOL -> titledRow(Feather.BOX, item, "library-protocol");
-            case FILE -> titledRow(Feather.FILE_TEXT, item, "library-file");
-            case BUG -> titledRow(Feather.ALERT_CIRCLE, item, "library-bug");
-            case CONFIGURATION -> titledRow(Feather.SLIDERS, item, "library-configuration");
+    private static Node createGraphic(LibraryItem libraryItem) {
+        return switch (libraryItem.kind()) {
+            case HEADING -> styledLabel(libraryItem.title(), "library-heading");
+            case PROTOCOL -> titledRow(Feather.BOX, libraryItem, "library-protocol");
+            case FILE -> titledRow(Feather.FILE_TEXT, libraryItem, "library-file");
+            case BUG -> titledRow(Feather.ALERT_CIRCLE, libraryItem, "library-bug");
+            case CONFIGURATION -> titledRow(Feather.SLIDERS, libraryItem, "library-configuration");
         };
     }
 
-    private static Node titledRow(Feather icon, LibraryItem item, String styleClass) {
-        var texts = new VBox(label(item.title(), "library-title"));
-        if (!item.detail().isEmpty()) {
-            texts.getChildren().add(label(item.detail().replaceAll("\\s+", " "), "library-detail"));
+    private static Node titledRow(Feather icon, LibraryItem libraryItem, String styleClass) {
+        var labelColumn = new VBox(styledLabel(libraryItem.title(), "library-title"));
+        if (!libraryItem.description().isEmpty()) {
+            labelColumn
+                    .getChildren()
+                    .add(
+                            styledLabel(
+                                    libraryItem.description().replaceAll("\\s+", " "),
+                                    "library-detail"));
         }
-        texts.setMinWidth(0);
-        var line = new HBox(8, Icons.of(icon), texts);
-        line.getStyleClass().addAll("library-line", styleClass);
-        return line;
+        labelColumn.setMinWidth(0);
+        var row = new HBox(8, Icons.of(icon), labelColumn);
+        row.getStyleClass().addAll("library-line", styleClass);
+        return row;
     }
 
-    private static Label label(String text, String styleClass) {
+    private static Label styledLabel(String text, String styleClass) {
         var label = new Label(text);
         label.getStyleClass().add(styleClass);
         return label;

@@ -9,16 +9,16 @@ import java.util.Locale;
 /// An entry or heading in the protocol library's tree.
 ///
 /// @param modelNameOrPath the model's command-line name, or empty for a heading
-/// @param detail a one-sentence description, or empty
+/// @param description a one-sentence description, or empty
 public record LibraryItem(
-        Kind kind,
+        ItemKind kind,
         String modelNameOrPath,
         String title,
-        String detail,
+        String description,
         List<LibraryItem> children) {
 
     /// The type of a library entry.
-    public enum Kind {
+    public enum ItemKind {
         HEADING,
         PROTOCOL,
         BUG,
@@ -32,32 +32,41 @@ public record LibraryItem(
     }
 
     static LibraryItem heading(String title, List<LibraryItem> children) {
-        return new LibraryItem(Kind.HEADING, "", title, "", children);
+        return new LibraryItem(ItemKind.HEADING, "", title, "", children);
     }
 
-    static LibraryItem of(LibraryEntry protocol) {
-        var variants =
+    static LibraryItem forProtocol(LibraryEntry protocol) {
+        var variantItems =
                 protocol.variants().stream()
-                        .map(each ->
+                        .map(variant ->
                                 new LibraryItem(
-                                        each.isBug() ? Kind.BUG : Kind.CONFIGURATION,
-                                        protocol.name() + ":" + each.name(),
-                                        each.name(),
-                                        each.description(),
+                                        variant.isBug() ? ItemKind.BUG : ItemKind.CONFIGURATION,
+                                        protocol.name() + ":" + variant.name(),
+                                        variant.name(),
+                                        variant.description(),
                                         List.of()))
                         .toList();
         return new LibraryItem(
-                Kind.PROTOCOL, protocol.name(), protocol.name(), protocol.summary(), variants);
+                ItemKind.PROTOCOL,
+                protocol.name(),
+                protocol.name(),
+                protocol.summary(),
+                variantItems);
     }
 
-    static LibraryItem file(String path) {
-        var name = Path.of(path).getFileName();
+    static LibraryItem forFile(String path) {
+        var fileName = Path.of(path).getFileName();
         return new LibraryItem(
-                Kind.FILE, path, name == null ? path : name.toString(), path, List.of());
+                ItemKind.FILE,
+                path,
+                fileName == null ? path : fileName.toString(),
+                path,
+                List.of());
     }
 
-    boolean matches(List<String> searchTerms) {
-        var text = (modelNameOrPath + " " + title + " " + detail).toLowerCase(Locale.ROOT);
-        return searchTerms.stream().allMatch(text::contains);
+    boolean matchesAllTerms(List<String> searchTerms) {
+        var searchableText =
+                (modelNameOrPath + " " + title + " " + description).toLowerCase(Locale.ROOT);
+        return searchTerms.stream().allMatch(searchableText::contains);
     }
 }

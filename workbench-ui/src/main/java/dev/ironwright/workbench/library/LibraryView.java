@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.library;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -24,123 +24,130 @@ import java.util.function.Consumer;
 /// The sidebar that lists built-in protocols and recent files. A click or Enter opens an entry.
 public final class LibraryView extends VBox {
 
-    private final LibraryViewModel model;
-    private final Consumer<String> openModel;
-    private final TreeView<LibraryItem> tree = new TreeView<>(new TreeItem<>());
-    private final TextField search = new TextField();
+    private final LibraryViewModel viewModel;
+    private final Consumer<String> onOpenModel;
+    private final TreeView<LibraryItem> treeView = new TreeView<>(new TreeItem<>());
+    private final TextField searchField = new TextField();
     private String openModelName = "";
 
-    /// @param current the open model's name, whose entry is selected
+    /// @param currentModelName the open model's name, whose entry is selected
     public LibraryView(
-            LibraryViewModel model,
-            ObservableValue<String> current,
-            Consumer<String> openModel,
-            Button... buttons) {
-        this.model = model;
-        this.openModel = openModel;
+            LibraryViewModel viewModel,
+            ObservableValue<String> currentModelName,
+            Consumer<String> onOpenModel,
+            Button... headerButtons) {
+        this.viewModel = viewModel;
+        this.onOpenModel = onOpenModel;
         getStyleClass().add("library");
-        var header = new HBox(4, Panes.heading("Library"), Panes.spacer());
+        var header = new HBox(4, Panes.headingLabel("Library"), Panes.spacer());
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
-        header.getChildren().addAll(buttons);
-        prepareTree();
+        header.getChildren().addAll(headerButtons);
+        configureTreeView();
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.SEARCH,
                         "Nothing found",
                         "Try another word, or open a .java file of your own.");
-        var body = new StackPane(tree, placeholder);
-        VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().addAll(header, searchLine(), body);
-        model.items().subscribe(items -> showItems(items, placeholder));
-        current.subscribe(this::selectOpenModel);
+        var bodyPane = new StackPane(treeView, placeholder);
+        VBox.setVgrow(bodyPane, Priority.ALWAYS);
+        getChildren().addAll(header, createSearchRow(), bodyPane);
+        viewModel.visibleItems().subscribe(libraryItems -> showItems(libraryItems, placeholder));
+        currentModelName.subscribe(this::selectOpenModel);
     }
 
     /// Puts the caret into the search field.
     public void focusSearch() {
-        search.requestFocus();
-        search.selectAll();
+        searchField.requestFocus();
+        searchField.selectAll();
     }
 
-    private HBox searchLine() {
-        search.setPromptText("Search (Ctrl+L)");
-        search.textProperty().bindBidirectional(model.searchProperty());
-        search.setOnKeyPressed(event -> {
+    private HBox createSearchRow() {
+        searchField.setPromptText("Search (Ctrl+L)");
+        searchField.textProperty().bindBidirectional(viewModel.searchTextProperty());
+        searchField.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.DOWN) {
-                tree.requestFocus();
-                tree.getSelectionModel().select(Math.min(1, tree.getExpandedItemCount() - 1));
+                treeView.requestFocus();
+                treeView.getSelectionModel()
+                        .select(Math.min(1, treeView.getExpandedItemCount() - 1));
                 event.consume();
             }
         });
-        HBox.setHgrow(search, Priority.ALWAYS);
-        var clear = Buttons.icon(Feather.X, "Clear the search", search::clear);
-        clear.visibleProperty().bind(search.textProperty().isNotEmpty());
-        clear.managedProperty().bind(clear.visibleProperty());
-        var line = new HBox(4, search, clear);
-        line.getStyleClass().add("library-search");
-        return line;
+        HBox.setHgrow(searchField, Priority.ALWAYS);
+        var clearButton = Buttons.iconButton(Feather.X, "Clear the search", searchField::clear);
+        clearButton.visibleProperty().bind(searchField.textProperty().isNotEmpty());
+        clearButton.managedProperty().bind(clearButton.visibleProperty());
+        var searchRow = new HBox(4, searchField, clearButton);
+        searchRow.getStyleClass().add("library-search");
+        return searchRow;
     }
 
-    private void prepareTree() {
-        tree.setShowRoot(false);
-        tree.getStyleClass().addAll("library-tree");
-        tree.setAccessibleText("Library");
-        tree.setCellFactory(_ -> new LibraryCell(model::removeRecent));
-        tree.setOnMouseClicked(_ -> openSelected());
-        tree.setOnKeyPressed(event -> {
+    private void configureTreeView() {
+        treeView.setShowRoot(false);
+        treeView.getStyleClass().addAll("library-tree");
+        treeView.setAccessibleText("Library");
+        treeView.setCellFactory(_ -> new LibraryCell(viewModel::removeRecentFile));
+        treeView.setOnMouseClicked(_ -> openSelectedModel());
+        treeView.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                openSelected();
+                openSelectedModel();
                 event.consume();
             }
         });
     }
 
-    private void openSelected() {
-        var selected = tree.getSelectionModel().getSelectedItem();
-        if (selected == null || selected.getValue() == null) {
+    private void openSelectedModel() {
+        var selectedItem = treeView.getSelectionModel().getSelectedItem();
+        if (selectedItem == null || selectedItem.getValue() == null) {
             return;
         }
-        var modelNameOrPath = selected.getValue().modelNameOrPath();
+        var modelNameOrPath = selectedItem.getValue().modelNameOrPath();
         if (!modelNameOrPath.isEmpty() && !modelNameOrPath.equals(openModelName)) {
-            selected.setExpanded(true);
-            openModel.accept(modelNameOrPath);
+            selectedItem.setExpanded(true);
+            onOpenModel.accept(modelNameOrPath);
             // The previous model stays open while the user is asked to save it.
             selectOpenModel(openModelName);
         }
     }
 
-    private void showItems(List<LibraryItem> items, EmptyPane placeholder) {
-        var hasSearchText = !model.searchProperty().get().isBlank();
-        tree.getRoot()
+    private void showItems(List<LibraryItem> libraryItems, PlaceholderPane placeholder) {
+        var hasSearchText = !viewModel.searchTextProperty().get().isBlank();
+        treeView.getRoot()
                 .getChildren()
-                .setAll(items.stream().map(item -> node(item, hasSearchText)).toList());
-        Panes.show(placeholder, items.isEmpty() && !model.loadingProperty().get());
+                .setAll(
+                        libraryItems.stream()
+                                .map(libraryItem -> createTreeItem(libraryItem, hasSearchText))
+                                .toList());
+        Panes.setShown(placeholder, libraryItems.isEmpty() && !viewModel.loadingProperty().get());
         selectOpenModel(openModelName);
     }
 
-    private static TreeItem<LibraryItem> node(LibraryItem item, boolean expanded) {
-        var node = new TreeItem<>(item);
-        item.children().forEach(child -> node.getChildren().add(node(child, expanded)));
-        node.setExpanded(expanded || item.kind() == LibraryItem.Kind.HEADING);
-        return node;
+    private static TreeItem<LibraryItem> createTreeItem(
+            LibraryItem libraryItem, boolean isExpanded) {
+        var treeItem = new TreeItem<>(libraryItem);
+        libraryItem
+                .children()
+                .forEach(child -> treeItem.getChildren().add(createTreeItem(child, isExpanded)));
+        treeItem.setExpanded(isExpanded || libraryItem.kind() == LibraryItem.ItemKind.HEADING);
+        return treeItem;
     }
 
     /// Selects the open model's entry in the tree, if it has one.
     private void selectOpenModel(String modelNameOrPath) {
         openModelName = modelNameOrPath;
         if (!modelNameOrPath.isEmpty()) {
-            expandTo(tree.getRoot(), modelNameOrPath);
+            expandToModel(treeView.getRoot(), modelNameOrPath);
         }
     }
 
-    private void expandTo(TreeItem<LibraryItem> from, String modelNameOrPath) {
-        for (var child : from.getChildren()) {
+    private void expandToModel(TreeItem<LibraryItem> parentItem, String modelNameOrPath) {
+        for (var child : parentItem.getChildren()) {
             if (child.getValue().modelNameOrPath().equals(modelNameOrPath)) {
-                from.setExpanded(true);
-                tree.getSelectionModel().select(child);
+                parentItem.setExpanded(true);
+                treeView.getSelectionModel().select(child);
                 child.setExpanded(true);
             } else {
-                expandTo(child, modelNameOrPath);
+                expandToModel(child, modelNameOrPath);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.library;
 
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.LibraryEntry;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
 
@@ -22,36 +22,38 @@ import java.util.Optional;
 /// Loads and filters the built-in protocols, their variants and the recently opened files.
 public final class LibraryViewModel {
 
-    private static final String RECENT = "recent";
-    private static final int MAX_RECENT = 12;
+    private static final String RECENT_FILES_KEY = "recent";
+    private static final int MAX_RECENT_FILES = 12;
 
-    private final Services.Catalog catalog;
+    private final BackendServices.ProtocolCatalog catalog;
     private final Settings settings;
     private final Threads threads;
     private final ReadOnlyObjectWrapper<List<LibraryEntry>> protocols =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<String>> recentFiles;
-    private final ReadOnlyBooleanWrapper loading = new ReadOnlyBooleanWrapper();
-    private final StringProperty search = new SimpleStringProperty("");
-    private final ObjectBinding<List<LibraryItem>> items;
+    private final ReadOnlyBooleanWrapper isLoading = new ReadOnlyBooleanWrapper();
+    private final StringProperty searchText = new SimpleStringProperty("");
+    private final ObjectBinding<List<LibraryItem>> visibleItems;
 
-    public LibraryViewModel(Services.Catalog catalog, Settings settings, Threads threads) {
+    public LibraryViewModel(
+            BackendServices.ProtocolCatalog catalog, Settings settings, Threads threads) {
         this.catalog = catalog;
         this.settings = settings;
         this.threads = threads;
-        this.recentFiles = new ReadOnlyObjectWrapper<>(settings.getList(RECENT));
-        this.items =
-                Bindings.createObjectBinding(this::filteredItems, protocols, recentFiles, search);
+        this.recentFiles = new ReadOnlyObjectWrapper<>(settings.getList(RECENT_FILES_KEY));
+        this.visibleItems =
+                Bindings.createObjectBinding(
+                        this::filteredItems, protocols, recentFiles, searchText);
     }
 
     /// The words that an entry's name or description must contain.
-    public StringProperty searchProperty() {
-        return search;
+    public StringProperty searchTextProperty() {
+        return searchText;
     }
 
     /// The headings, with the entries that match the search or have a matching variant.
-    public ObjectBinding<List<LibraryItem>> items() {
-        return items;
+    public ObjectBinding<List<LibraryItem>> visibleItems() {
+        return visibleItems;
     }
 
     /// The protocols that come with the workbench; empty until they are read.
@@ -61,92 +63,94 @@ public final class LibraryViewModel {
 
     /// True while the library is being read.
     public ReadOnlyBooleanProperty loadingProperty() {
-        return loading.getReadOnlyProperty();
+        return isLoading.getReadOnlyProperty();
     }
 
     /// Reads the library.
-    public void load() {
-        loading.set(true);
+    public void loadProtocols() {
+        isLoading.set(true);
         threads.submit(
                 catalog::protocols,
-                entries -> {
-                    loading.set(false);
-                    protocols.set(entries);
+                libraryEntries -> {
+                    isLoading.set(false);
+                    protocols.set(libraryEntries);
                 },
-                thrown -> {
-                    loading.set(false);
-                    threads.failed().accept(thrown);
+                failure -> {
+                    isLoading.set(false);
+                    threads.failureHandler().accept(failure);
                 });
     }
 
     /// Moves a file to the top of the recent files.
-    public void addRecent(String path) {
-        var paths = new ArrayList<>(recentFiles.get());
-        paths.remove(path);
-        paths.addFirst(path);
-        saveRecent(paths.subList(0, Math.min(paths.size(), MAX_RECENT)));
+    public void addRecentFile(String path) {
+        var recentPaths = new ArrayList<>(recentFiles.get());
+        recentPaths.remove(path);
+        recentPaths.addFirst(path);
+        saveRecentFiles(recentPaths.subList(0, Math.min(recentPaths.size(), MAX_RECENT_FILES)));
     }
 
     /// Removes a file from the recent files, without deleting it.
-    public void removeRecent(String path) {
-        saveRecent(recentFiles.get().stream().filter(each -> !each.equals(path)).toList());
+    public void removeRecentFile(String path) {
+        saveRecentFiles(
+                recentFiles.get().stream().filter(recentPath -> !recentPath.equals(path)).toList());
     }
 
     /// Returns true if the name is a path. Names of built-in protocols contain no dots or
     /// slashes, so this works before the library is loaded.
-    public boolean isFile(String modelNameOrPath) {
+    public boolean isFilePath(String modelNameOrPath) {
         return modelNameOrPath.contains("/")
                 || modelNameOrPath.contains("\\")
                 || modelNameOrPath.contains(".");
     }
 
-    private void saveRecent(List<String> paths) {
-        recentFiles.set(List.copyOf(paths));
-        settings.putList(RECENT, paths);
+    private void saveRecentFiles(List<String> recentPaths) {
+        recentFiles.set(List.copyOf(recentPaths));
+        settings.putList(RECENT_FILES_KEY, recentPaths);
     }
 
     private List<LibraryItem> filteredItems() {
         var searchTerms =
-                List.of(search.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
+                List.of(searchText.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
                         .filter(word -> !word.isEmpty())
                         .toList();
-        var headings = new ArrayList<LibraryItem>();
-        var files =
+        var headingItems = new ArrayList<LibraryItem>();
+        var fileItems =
                 recentFiles.get().stream()
-                        .map(LibraryItem::file)
-                        .filter(f -> f.matches(searchTerms))
+                        .map(LibraryItem::forFile)
+                        .filter(fileItem -> fileItem.matchesAllTerms(searchTerms))
                         .toList();
-        if (!files.isEmpty()) {
-            headings.add(LibraryItem.heading("Your models", files));
+        if (!fileItems.isEmpty()) {
+            headingItems.add(LibraryItem.heading("Your models", fileItems));
         }
         var builtInItems =
                 protocols.get().stream()
-                        .map(LibraryItem::of)
-                        .map(item -> filterVariants(item, searchTerms))
+                        .map(LibraryItem::forProtocol)
+                        .map(protocolItem -> filterVariants(protocolItem, searchTerms))
                         .flatMap(Optional::stream)
                         .toList();
         if (!builtInItems.isEmpty()) {
-            headings.add(LibraryItem.heading("Protocols", builtInItems));
+            headingItems.add(LibraryItem.heading("Protocols", builtInItems));
         }
-        return headings;
+        return headingItems;
     }
 
     /// Filters one protocol by the search terms. If the protocol itself matches, all its
     /// variants are kept; otherwise only the matching ones. Returns empty if nothing matches.
     private static Optional<LibraryItem> filterVariants(
             LibraryItem protocol, List<String> searchTerms) {
-        if (protocol.matches(searchTerms)) {
+        if (protocol.matchesAllTerms(searchTerms)) {
             return Optional.of(protocol);
         }
-        var matches = protocol.children().stream().filter(it -> it.matches(searchTerms)).toList();
-        return matches.isEmpty()
+        var matchingVariants =
+                protocol.children().stream().filter(it -> it.matchesAllTerms(searchTerms)).toList();
+        return matchingVariants.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new LibraryItem(
                                 protocol.kind(),
                                 protocol.modelNameOrPath(),
                                 protocol.title(),
-                                protocol.detail(),
-                                matches));
+                                protocol.description(),
+                                matchingVariants));
     }
 }

@@ -17,98 +17,107 @@ import java.util.function.Consumer;
 /// The page shown before a model is open, with New, Open and a few built-in examples.
 public final class StartPage extends ScrollPane {
 
-    private record Example(String modelNameOrPath, String title, String description) {}
+    private record ExampleModel(String modelNameOrPath, String title, String description) {}
 
     private static final double MAX_WIDTH = 860;
 
-    private static final List<Example> VIEW_CHANGES =
+    private static final List<ExampleModel> VIEW_CHANGE_EXAMPLES =
             List.of(
-                    new Example(
+                    new ExampleModel(
                             "iron-rsl",
                             "IronRSL",
                             "IronFleet's Paxos-based replicated state machine"),
-                    new Example(
+                    new ExampleModel(
                             "viewstamped-replication",
                             "Viewstamped Replication",
                             "Primary-backup replication with recovery"),
-                    new Example("raft", "Raft", "Leader election and log replication"));
+                    new ExampleModel("raft", "Raft", "Leader election and log replication"));
 
-    private static final List<Example> SMALL_MODELS =
+    private static final List<ExampleModel> SMALL_MODEL_EXAMPLES =
             List.of(
-                    new Example("lock", "Lock", "A distributed lock with only two actions"),
-                    new Example(
+                    new ExampleModel("lock", "Lock", "A distributed lock with only two actions"),
+                    new ExampleModel(
                             "two-phase-commit",
                             "Two-phase commit",
                             "All participants commit, or all abort"),
-                    new Example("paxos", "Paxos", "Majority agreement on a single value"));
+                    new ExampleModel("paxos", "Paxos", "Majority agreement on a single value"));
 
     /// Creates the page.
     ///
-    /// @param actions the buttons above the examples
-    /// @param exploreModel opens a model on the Explore page
-    /// @param openModel opens a model in the editor
+    /// @param actionButtons the buttons above the examples
+    /// @param onExploreModel opens a model on the Explore page
+    /// @param onOpenModel opens a model in the editor
     public StartPage(
-            List<Button> actions, Consumer<String> exploreModel, Consumer<String> openModel) {
-        var buttons = new FlowPane(8, 8);
-        buttons.getChildren().addAll(actions);
-        var title =
+            List<Button> actionButtons,
+            Consumer<String> onExploreModel,
+            Consumer<String> onOpenModel) {
+        var buttonPane = new FlowPane(8, 8);
+        buttonPane.getChildren().addAll(actionButtons);
+        var titleBox =
                 new VBox(
                         2,
-                        label("Ironwright", "start-title"),
-                        label(
+                        styledLabel("Ironwright", "start-title"),
+                        styledLabel(
                                 "A model checker for distributed protocols written in Java",
                                 "quiet"));
-        var column =
+        var contentColumn =
                 new VBox(
-                        title,
-                        buttons,
-                        section(
+                        titleBox,
+                        buttonPane,
+                        createSection(
                                 "Explore a view change",
                                 "Commit a request, stop the leader, and watch another take over.",
-                                VIEW_CHANGES,
-                                exploreModel),
-                        section(
+                                VIEW_CHANGE_EXAMPLES,
+                                onExploreModel),
+                        createSection(
                                 "Check a small model",
                                 "Read the source, then press F5 to check every reachable state.",
-                                SMALL_MODELS,
-                                openModel));
-        column.getStyleClass().add("start-column");
-        column.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
-        column.setMinHeight(USE_PREF_SIZE);
-        setContent(new StackPane(column));
+                                SMALL_MODEL_EXAMPLES,
+                                onOpenModel));
+        contentColumn.getStyleClass().add("start-column");
+        contentColumn.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
+        contentColumn.setMinHeight(USE_PREF_SIZE);
+        setContent(new StackPane(contentColumn));
         setFitToWidth(true);
         setFitToHeight(true);
         getStyleClass().add("start-page");
     }
 
-    private static VBox section(
-            String heading, String hint, List<Example> examples, Consumer<String> openModel) {
-        var cards = new HBox(10);
-        examples.forEach(example -> cards.getChildren().add(card(example, openModel)));
+    private static VBox createSection(
+            String heading,
+            String hint,
+            List<ExampleModel> examples,
+            Consumer<String> onOpenModel) {
+        var cardRow = new HBox(10);
+        examples.forEach(
+                example -> cardRow.getChildren().add(createExampleCard(example, onOpenModel)));
         return new VBox(
-                8, new VBox(2, label(heading, "start-heading"), label(hint, "quiet")), cards);
+                8,
+                new VBox(2, styledLabel(heading, "start-heading"), styledLabel(hint, "quiet")),
+                cardRow);
     }
 
-    private static Button card(Example example, Consumer<String> openModel) {
-        var description = label(example.description(), "quiet");
-        description.setWrapText(true);
-        var text = new VBox(3, label(example.title(), "example-title"), description);
-        var card = new Button(example.title(), text);
-        card.setId("example-" + example.modelNameOrPath());
-        card.getStyleClass().add("example");
-        card.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-        card.setAlignment(Pos.TOP_LEFT);
-        card.setAccessibleHelp(example.description());
-        card.setOnAction(_ -> openModel.accept(example.modelNameOrPath()));
+    private static Button createExampleCard(ExampleModel example, Consumer<String> onOpenModel) {
+        var descriptionLabel = styledLabel(example.description(), "quiet");
+        descriptionLabel.setWrapText(true);
+        var cardContent =
+                new VBox(3, styledLabel(example.title(), "example-title"), descriptionLabel);
+        var cardButton = new Button(example.title(), cardContent);
+        cardButton.setId("example-" + example.modelNameOrPath());
+        cardButton.getStyleClass().add("example");
+        cardButton.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        cardButton.setAlignment(Pos.TOP_LEFT);
+        cardButton.setAccessibleHelp(example.description());
+        cardButton.setOnAction(_ -> onOpenModel.accept(example.modelNameOrPath()));
         // All cards in a row get the same width.
-        card.setMinWidth(0);
-        card.setPrefWidth(0);
-        card.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(card, Priority.ALWAYS);
-        return card;
+        cardButton.setMinWidth(0);
+        cardButton.setPrefWidth(0);
+        cardButton.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(cardButton, Priority.ALWAYS);
+        return cardButton;
     }
 
-    private static Label label(String text, String styleClass) {
+    private static Label styledLabel(String text, String styleClass) {
         var label = new Label(text);
         label.getStyleClass().add(styleClass);
         return label;

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.notices;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.CopyField;
-import dev.ironwright.workbench.notices.NoticesViewModel.Kind;
+import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.notices.NoticesViewModel.Notice;
+import dev.ironwright.workbench.notices.NoticesViewModel.NoticeKind;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.animation.Animation;
@@ -32,11 +32,11 @@ public final class NoticesView extends VBox {
     private static final double MAX_WIDTH = 560;
     private static final double MAX_TEXT_HEIGHT = 110;
 
-    private final NoticesViewModel model;
+    private final NoticesViewModel viewModel;
     private final Timeline expiryTimer = new Timeline();
 
-    public NoticesView(NoticesViewModel model) {
-        this.model = model;
+    public NoticesView(NoticesViewModel viewModel) {
+        this.viewModel = viewModel;
         getStyleClass().add("notices");
         setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         setPickOnBounds(false);
@@ -45,52 +45,59 @@ public final class NoticesView extends VBox {
                 .add(
                         new KeyFrame(
                                 javafx.util.Duration.millis(TICK_MILLIS),
-                                _ -> model.elapse(Duration.ofMillis(TICK_MILLIS))));
+                                _ -> viewModel.ageNotices(Duration.ofMillis(TICK_MILLIS))));
         expiryTimer.setCycleCount(Animation.INDEFINITE);
         // Notices wait while the user points at them, answers a question or is in another window.
         var windowActive =
                 sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::focusedProperty);
-        model.pausedProperty()
+        viewModel
+                .expiryPausedProperty()
                 .bind(
                         BooleanExpression.booleanExpression(windowActive.orElse(false))
                                 .not()
                                 .or(hoverProperty())
                                 .or(disabledProperty()));
-        model.pausedProperty().subscribe(_ -> updateClock());
-        model.notices().addListener((ListChangeListener<Notice>) _ -> show());
-        show();
+        viewModel.expiryPausedProperty().subscribe(_ -> updateExpiryTimer());
+        viewModel.notices().addListener((ListChangeListener<Notice>) _ -> showNotices());
+        showNotices();
     }
 
-    private void show() {
-        getChildren().setAll(model.notices().stream().map(this::line).toList());
-        updateClock();
+    private void showNotices() {
+        getChildren().setAll(viewModel.notices().stream().map(this::createNoticeRow).toList());
+        updateExpiryTimer();
     }
 
     /// Runs the expiry timer only while a notice can expire, because a running timer keeps
     /// JavaFX busy.
-    private void updateClock() {
-        if (!model.pausedProperty().get()
-                && model.notices().stream().anyMatch(it -> it.kind() == Kind.INFORMATION)) {
+    private void updateExpiryTimer() {
+        if (!viewModel.expiryPausedProperty().get()
+                && viewModel.notices().stream()
+                        .anyMatch(it -> it.kind() == NoticeKind.INFORMATION)) {
             expiryTimer.play();
         } else {
             expiryTimer.stop();
         }
     }
 
-    private Node line(Notice notice) {
-        var text = new Label(notice.text());
-        text.setWrapText(true);
-        text.setMaxSize(Double.MAX_VALUE, MAX_TEXT_HEIGHT);
-        HBox.setHgrow(text, Priority.ALWAYS);
-        var isError = notice.kind() == Kind.ERROR;
-        var line = new HBox(10, Icons.of(isError ? Feather.ALERT_TRIANGLE : Feather.INFO), text);
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().addAll("notice", isError ? "notice-fault" : "notice-information");
-        if (!notice.details().isEmpty()) {
-            line.getChildren()
-                    .add(Buttons.link("Copy details", () -> CopyField.copy(notice.details())));
+    private Node createNoticeRow(Notice notice) {
+        var textLabel = new Label(notice.text());
+        textLabel.setWrapText(true);
+        textLabel.setMaxSize(Double.MAX_VALUE, MAX_TEXT_HEIGHT);
+        HBox.setHgrow(textLabel, Priority.ALWAYS);
+        var isError = notice.kind() == NoticeKind.ERROR;
+        var row =
+                new HBox(10, Icons.of(isError ? Feather.ALERT_TRIANGLE : Feather.INFO), textLabel);
+        row.setAlignment(Pos.CENTER_LEFT);
+        row.getStyleClass().addAll("notice", isError ? "notice-fault" : "notice-information");
+        if (!notice.stackTrace().isEmpty()) {
+            row.getChildren()
+                    .add(
+                            Buttons.linkButton(
+                                    "Copy details",
+                                    () -> CopyableTextField.copyToClipboard(notice.stackTrace())));
         }
-        line.getChildren().add(Buttons.icon(Feather.X, "Dismiss", () -> model.dismiss(notice)));
-        return line;
+        row.getChildren()
+                .add(Buttons.iconButton(Feather.X, "Dismiss", () -> viewModel.dismiss(notice)));
+        return row;
     }
 }

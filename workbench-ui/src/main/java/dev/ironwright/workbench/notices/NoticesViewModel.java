@@ -19,43 +19,44 @@ public final class NoticesViewModel {
 
     /// A notification for the user.
     ///
-    /// @param details a stack trace for bug reports, or empty
-    public record Notice(Kind kind, String text, String details) {}
+    /// @param stackTrace a stack trace for bug reports, or empty
+    public record Notice(NoticeKind kind, String text, String stackTrace) {}
 
     /// The severity of a notification.
-    public enum Kind {
+    public enum NoticeKind {
         INFORMATION,
         ERROR
     }
 
     private static final int MAX_NOTICES = 3;
     private static final Duration BASE_LIFETIME = Duration.ofSeconds(6);
-    private static final Duration TIME_PER_CHARACTER = Duration.ofMillis(60);
+    private static final Duration READING_TIME_PER_CHARACTER = Duration.ofMillis(60);
 
     private final Map<Notice, Duration> remainingLifetimes = new HashMap<>();
-    private final BooleanProperty paused = new SimpleBooleanProperty();
+    private final BooleanProperty expiryPaused = new SimpleBooleanProperty();
     private final ObservableList<Notice> notices = FXCollections.observableArrayList();
 
     /// Stored in a field, because the underlying list references this view only weakly.
-    private final ObservableList<Notice> view = FXCollections.unmodifiableObservableList(notices);
+    private final ObservableList<Notice> readOnlyNotices =
+            FXCollections.unmodifiableObservableList(notices);
 
     /// Returns the current notices, newest first.
     public ObservableList<Notice> notices() {
-        return view;
+        return readOnlyNotices;
     }
 
     /// Shows an informational notice.
-    public void inform(String text) {
-        add(new Notice(Kind.INFORMATION, text, ""));
+    public void showInformation(String text) {
+        add(new Notice(NoticeKind.INFORMATION, text, ""));
     }
 
     /// Shows an error notice, with the stack trace as its details.
-    public void reportError(Throwable thrown) {
-        var trace = new StringWriter();
-        thrown.printStackTrace(new PrintWriter(trace));
-        var message = thrown.getMessage();
-        var text = message == null || message.isBlank() ? thrown.toString() : message;
-        add(new Notice(Kind.ERROR, text, trace.toString()));
+    public void reportError(Throwable failure) {
+        var stackTraceWriter = new StringWriter();
+        failure.printStackTrace(new PrintWriter(stackTraceWriter));
+        var message = failure.getMessage();
+        var text = message == null || message.isBlank() ? failure.toString() : message;
+        add(new Notice(NoticeKind.ERROR, text, stackTraceWriter.toString()));
     }
 
     public void dismiss(Notice notice) {
@@ -65,18 +66,18 @@ public final class NoticesViewModel {
 
     /// Dismisses all error notices.
     public void dismissErrors() {
-        notices.removeIf(notice -> notice.kind() == Kind.ERROR);
+        notices.removeIf(notice -> notice.kind() == NoticeKind.ERROR);
     }
 
     /// While true, no notice ages.
-    public BooleanProperty pausedProperty() {
-        return paused;
+    public BooleanProperty expiryPausedProperty() {
+        return expiryPaused;
     }
 
     /// Ages the notices, and dismisses those that have expired.
-    public void elapse(Duration time) {
-        if (!paused.get()) {
-            remainingLifetimes.replaceAll((_, timeLeft) -> timeLeft.minus(time));
+    public void ageNotices(Duration elapsedTime) {
+        if (!expiryPaused.get()) {
+            remainingLifetimes.replaceAll((_, timeLeft) -> timeLeft.minus(elapsedTime));
             Map.copyOf(remainingLifetimes)
                     .forEach((notice, timeLeft) -> {
                         if (!timeLeft.isPositive()) {
@@ -87,16 +88,19 @@ public final class NoticesViewModel {
     }
 
     private void add(Notice notice) {
-        notices.removeIf(each -> each.kind() == notice.kind() && each.text().equals(notice.text()));
+        notices.removeIf(existingNotice ->
+                existingNotice.kind() == notice.kind()
+                        && existingNotice.text().equals(notice.text()));
         if (notices.size() == MAX_NOTICES) {
             dismiss(
                     notices.reversed().stream()
-                            .filter(each -> each.kind() == Kind.INFORMATION)
+                            .filter(existingNotice ->
+                                    existingNotice.kind() == NoticeKind.INFORMATION)
                             .findFirst()
                             .orElse(notices.getLast()));
         }
-        if (notice.kind() == Kind.INFORMATION) {
-            var readingTime = TIME_PER_CHARACTER.multipliedBy(notice.text().length());
+        if (notice.kind() == NoticeKind.INFORMATION) {
+            var readingTime = READING_TIME_PER_CHARACTER.multipliedBy(notice.text().length());
             remainingLifetimes.put(notice, BASE_LIFETIME.plus(readingTime));
         }
         notices.addFirst(notice);

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.diagram.Exported;
-import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
-import dev.ironwright.workbench.machine.MachineView;
+import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
+import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.value.ObservableValue;
@@ -18,27 +18,31 @@ public final class DiagramViews {
 
     /// Returns the diagrams of an execution.
     ///
-    /// @param save exports a drawing
-    public static List<Diagram> of(
-            ExecutionDiagrams model, ObservableValue<Palette> palette, Consumer<Exported<?>> save) {
+    /// @param onExport exports a drawing
+    public static List<Diagram> createDiagrams(
+            ExecutionDiagrams viewModel,
+            ObservableValue<Palette> palette,
+            Consumer<ExportableContent<?>> onExport) {
         return List.of(
                 new Diagram(
                         "State machine",
-                        visible -> new MachineView(model.machine(), save, visible)),
-                pictureDiagram("Picture", model.pictures(), palette, save),
-                pictureDiagram("History", model.histories(), palette, save));
+                        visibility ->
+                                new StateMachineView(
+                                        viewModel.machineViewModel(), onExport, visibility)),
+                pictureDiagram("Picture", viewModel.pictureViewModel(), palette, onExport),
+                pictureDiagram("History", viewModel.historyViewModel(), palette, onExport));
     }
 
-    /// Creates an entry of the diagram selector. The entry is available only while `model` has
+    /// Creates an entry of the diagram selector. The entry is available only while `viewModel` has
     /// something to draw.
     private static Diagram pictureDiagram(
             String name,
-            PictureViewModel model,
+            PictureViewModel viewModel,
             ObservableValue<Palette> palette,
-            Consumer<Exported<?>> save) {
+            Consumer<ExportableContent<?>> onExport) {
         return new Diagram(
                 name,
-                model.availableProperty(),
-                visible -> new PictureView(model, palette, save, visible));
+                viewModel.hasPictureProperty(),
+                visibility -> new PictureView(viewModel, palette, onExport, visibility));
     }
 }

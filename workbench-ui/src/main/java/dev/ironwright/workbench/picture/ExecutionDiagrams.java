@@ -2,7 +2,7 @@ package dev.ironwright.workbench.picture;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.machine.MachineViewModel;
+import dev.ironwright.workbench.machine.StateMachineViewModel;
 import dev.ironwright.workbench.services.Threads;
 
 import java.util.List;
@@ -12,48 +12,48 @@ import java.util.Optional;
 /// state.
 public final class ExecutionDiagrams {
 
-    private final MachineViewModel machine;
-    private final PictureViewModel pictures;
-    private final PictureViewModel histories;
+    private final StateMachineViewModel machineViewModel;
+    private final PictureViewModel pictureViewModel;
+    private final PictureViewModel historyViewModel;
 
     public ExecutionDiagrams(Threads threads) {
-        machine = new MachineViewModel(threads);
-        pictures = new PictureViewModel(StateDrawings.PICTURE, threads);
-        histories = new PictureViewModel(StateDrawings.HISTORY, threads);
+        machineViewModel = new StateMachineViewModel(threads);
+        pictureViewModel = new PictureViewModel(StateDrawingKind.PICTURE, threads);
+        historyViewModel = new PictureViewModel(StateDrawingKind.HISTORY, threads);
     }
 
-    public MachineViewModel machine() {
-        return machine;
+    public StateMachineViewModel machineViewModel() {
+        return machineViewModel;
     }
 
-    PictureViewModel pictures() {
-        return pictures;
+    PictureViewModel pictureViewModel() {
+        return pictureViewModel;
     }
 
-    PictureViewModel histories() {
-        return histories;
+    PictureViewModel historyViewModel() {
+        return historyViewModel;
     }
 
     /// Draws another execution.
     ///
     /// @param stateIndex the selected state
-    public void show(Instance instance, Trace trace, int stateIndex) {
-        machine.setTrace(Optional.of(trace));
-        machine.select(stateIndex);
-        pictures.show(Optional.of(instance), trace.states(), stateIndex);
-        histories.show(Optional.of(instance), trace.states(), stateIndex);
+    public void showTrace(Instance instance, Trace trace, int stateIndex) {
+        machineViewModel.setTrace(Optional.of(trace));
+        machineViewModel.selectStep(stateIndex);
+        pictureViewModel.showStates(Optional.of(instance), trace.states(), stateIndex);
+        historyViewModel.showStates(Optional.of(instance), trace.states(), stateIndex);
     }
 
     public void clear() {
-        machine.setTrace(Optional.empty());
-        pictures.show(Optional.empty(), List.of(), 0);
-        histories.show(Optional.empty(), List.of(), 0);
+        machineViewModel.setTrace(Optional.empty());
+        pictureViewModel.showStates(Optional.empty(), List.of(), 0);
+        historyViewModel.showStates(Optional.empty(), List.of(), 0);
     }
 
     /// Draws this state of the execution.
-    public void select(int stateIndex) {
-        machine.select(stateIndex);
-        pictures.select(stateIndex);
-        histories.select(stateIndex);
+    public void selectState(int stateIndex) {
+        machineViewModel.selectStep(stateIndex);
+        pictureViewModel.selectState(stateIndex);
+        historyViewModel.selectState(stateIndex);
     }
 }

@@ -34,94 +34,102 @@ final class JavaFxPen implements Pen {
     }
 
     @Override
-    public void line(
-            Point2D from, Point2D to, double width, boolean dashed, java.awt.Color colour) {
-        var line = new Line(from.getX(), from.getY(), to.getX(), to.getY());
-        line.setStroke(colour(colour));
-        line.setStrokeWidth(width);
-        if (dashed) {
+    public void drawLine(
+            Point2D startPoint,
+            Point2D endPoint,
+            double strokeWidth,
+            boolean isDashed,
+            java.awt.Color colour) {
+        var line = new Line(startPoint.getX(), startPoint.getY(), endPoint.getX(), endPoint.getY());
+        line.setStroke(toFxColour(colour));
+        line.setStrokeWidth(strokeWidth);
+        if (isDashed) {
             line.getStrokeDashArray().setAll(5.0, 4.0);
         }
-        add(line);
+        addNode(line);
     }
 
     @Override
-    public void path(List<Point2D> points, double width, java.awt.Color colour) {
-        var line = new Polyline(coordinates(points));
-        line.setStroke(colour(colour));
-        line.setStrokeWidth(width);
-        add(line);
+    public void drawPolyline(List<Point2D> points, double strokeWidth, java.awt.Color colour) {
+        var polyline = new Polyline(toCoordinateArray(points));
+        polyline.setStroke(toFxColour(colour));
+        polyline.setStrokeWidth(strokeWidth);
+        addNode(polyline);
     }
 
     @Override
-    public void shape(List<Point2D> corners, java.awt.Color fill) {
-        var shape = new Polygon(coordinates(corners));
-        shape.setFill(colour(fill));
-        add(shape);
+    public void fillPolygon(List<Point2D> corners, java.awt.Color fillColour) {
+        var polygon = new Polygon(toCoordinateArray(corners));
+        polygon.setFill(toFxColour(fillColour));
+        addNode(polygon);
     }
 
-    private static double[] coordinates(List<Point2D> points) {
+    private static double[] toCoordinateArray(List<Point2D> points) {
         return points.stream()
-                .flatMap(position -> Stream.of(position.getX(), position.getY()))
+                .flatMap(point -> Stream.of(point.getX(), point.getY()))
                 .mapToDouble(Double::doubleValue)
                 .toArray();
     }
 
     @Override
-    public void box(Bounds position, java.awt.Color fill, java.awt.Color border) {
-        var box = new Rectangle(position.x(), position.y(), position.width(), position.height());
-        box.setArcWidth(8);
-        box.setArcHeight(8);
-        fill(box, fill, border);
+    public void drawRoundedBox(
+            Bounds bounds, java.awt.Color fillColour, java.awt.Color borderColour) {
+        var rectangle = new Rectangle(bounds.x(), bounds.y(), bounds.width(), bounds.height());
+        rectangle.setArcWidth(8);
+        rectangle.setArcHeight(8);
+        addFilledShape(rectangle, fillColour, borderColour);
     }
 
     @Override
-    public void oval(Bounds position, java.awt.Color fill, java.awt.Color border) {
-        fill(
+    public void drawOval(Bounds bounds, java.awt.Color fillColour, java.awt.Color borderColour) {
+        addFilledShape(
                 new Ellipse(
-                        position.x() + position.width() / 2,
-                        position.y() + position.height() / 2,
-                        position.width() / 2,
-                        position.height() / 2),
-                fill,
-                border);
+                        bounds.x() + bounds.width() / 2,
+                        bounds.y() + bounds.height() / 2,
+                        bounds.width() / 2,
+                        bounds.height() / 2),
+                fillColour,
+                borderColour);
     }
 
-    private void fill(Shape shape, java.awt.Color fill, java.awt.Color border) {
-        shape.setFill(colour(fill));
-        shape.setStroke(colour(border));
-        add(shape);
+    private void addFilledShape(
+            Shape shape, java.awt.Color fillColour, java.awt.Color borderColour) {
+        shape.setFill(toFxColour(fillColour));
+        shape.setStroke(toFxColour(borderColour));
+        addNode(shape);
     }
 
     @Override
-    public void text(String text, Point2D position, Type type, String fullText) {
-        var node = new Text(text);
-        node.getStyleClass().add("picture-text");
-        var weight = type.bold() ? FontWeight.BOLD : FontWeight.NORMAL;
-        node.setFont(Font.font(Fonts.TEXT, weight, type.size()));
+    public void drawText(String text, Point2D position, TextStyle textStyle, String fullText) {
+        var textNode = new Text(text);
+        textNode.getStyleClass().add("picture-text");
+        var fontWeight = textStyle.isBold() ? FontWeight.BOLD : FontWeight.NORMAL;
+        textNode.setFont(Font.font(Fonts.TEXT_FONT_FAMILY, fontWeight, textStyle.fontSize()));
         // The style sheet's font overrides setFont, so an inline style is needed too.
-        node.setStyle(
+        textNode.setStyle(
                 String.format(
                         Locale.ROOT,
                         "-fx-font: %s %.1fpx '%s'",
-                        type.bold() ? "bold" : "normal",
-                        type.size(),
-                        Fonts.TEXT));
-        node.setFill(colour(type.colour()));
-        node.setTextOrigin(VPos.CENTER);
-        node.setY(position.getY());
-        node.setX(position.getX() - type.anchor() * node.getLayoutBounds().getWidth());
+                        textStyle.isBold() ? "bold" : "normal",
+                        textStyle.fontSize(),
+                        Fonts.TEXT_FONT_FAMILY));
+        textNode.setFill(toFxColour(textStyle.colour()));
+        textNode.setTextOrigin(VPos.CENTER);
+        textNode.setY(position.getY());
+        textNode.setX(
+                position.getX()
+                        - textStyle.horizontalAnchor() * textNode.getLayoutBounds().getWidth());
         if (!text.equals(fullText)) {
-            Tooltip.install(node, Buttons.tooltip(fullText));
+            Tooltip.install(textNode, Buttons.createTooltip(fullText));
         }
-        add(node);
+        addNode(textNode);
     }
 
-    private void add(Node node) {
+    private void addNode(Node node) {
         pane.getChildren().add(node);
     }
 
-    private static Color colour(java.awt.Color colour) {
+    private static Color toFxColour(java.awt.Color colour) {
         return Color.rgb(colour.getRed(), colour.getGreen(), colour.getBlue());
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.diagram.Exported;
+import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.ZoomPane;
-import dev.ironwright.workbench.picture.StateDrawings.StateDrawing;
+import dev.ironwright.workbench.picture.StateDrawingKind.StateDrawing;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.value.ObservableValue;
@@ -24,47 +24,48 @@ final class PictureView extends StackPane {
     private static final double MIN_SCALE = 0.5;
 
     private final ObservableValue<Palette> palette;
-    private final ZoomPane zoom = new ZoomPane(MIN_SCALE, MAX_SCALE);
+    private final ZoomPane zoomPane = new ZoomPane(MIN_SCALE, MAX_SCALE);
 
-    /// @param save exports a picture
-    /// @param visible true while the view is visible
+    /// @param onExport exports a picture
+    /// @param visibility true while the view is visible
     PictureView(
-            PictureViewModel model,
+            PictureViewModel viewModel,
             ObservableValue<Palette> palette,
-            Consumer<Exported<?>> save,
-            ObservableValue<Boolean> visible) {
+            Consumer<ExportableContent<?>> onExport,
+            ObservableValue<Boolean> visibility) {
         this.palette = palette;
         getStyleClass().add("picture");
         setMinSize(0, 0);
         var saveButton =
-                Buttons.icon(
+                Buttons.iconButton(
                         Feather.SAVE,
                         "Save this picture…",
                         () ->
-                                model.selectedDrawingProperty()
+                                viewModel
+                                        .selectedDrawingProperty()
                                         .get()
-                                        .ifPresent(it -> save.accept(it.exported())));
+                                        .ifPresent(it -> onExport.accept(it.exportable())));
         saveButton.setId("save-picture");
         StackPane.setAlignment(saveButton, Pos.TOP_RIGHT);
-        getChildren().setAll(zoom, saveButton);
-        model.selectedDrawingProperty().subscribe(this::show);
-        palette.subscribe(_ -> show(model.selectedDrawingProperty().get()));
-        visible.subscribe(model::setVisible);
+        getChildren().setAll(zoomPane, saveButton);
+        viewModel.selectedDrawingProperty().subscribe(this::showDrawing);
+        palette.subscribe(_ -> showDrawing(viewModel.selectedDrawingProperty().get()));
+        visibility.subscribe(viewModel::setVisible);
     }
 
-    private void show(Optional<StateDrawing> drawing) {
+    private void showDrawing(Optional<StateDrawing> drawing) {
         var pane = new Pane();
         pane.getStyleClass().add("picture-pane");
-        drawing.map(it -> it.drawing().apply(colours()))
+        drawing.map(it -> it.drawingForColours().apply(themeColours()))
                 .ifPresent(it -> {
                     pane.setMinSize(it.width(), it.height());
                     pane.setMaxSize(it.width(), it.height());
-                    it.on(new JavaFxPen(pane));
+                    it.draw(new JavaFxPen(pane));
                 });
-        zoom.replace(pane);
+        zoomPane.replaceDrawing(pane);
     }
 
-    private PictureColours colours() {
+    private PictureColours themeColours() {
         return palette.getValue().isDark() ? PictureColours.DARK : PictureColours.LIGHT;
     }
 }

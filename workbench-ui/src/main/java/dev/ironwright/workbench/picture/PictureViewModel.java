@@ -2,7 +2,7 @@ package dev.ironwright.workbench.picture;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.picture.StateDrawings.StateDrawing;
+import dev.ironwright.workbench.picture.StateDrawingKind.StateDrawing;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
@@ -17,25 +17,25 @@ import java.util.Optional;
 /// Draws a trace's states in the background, but only while their view is visible.
 final class PictureViewModel {
 
-    private final StateDrawings kind;
-    private final BackgroundJob<Void> job;
+    private final StateDrawingKind drawingKind;
+    private final BackgroundJob<Void> drawingJob;
     private final ReadOnlyBooleanWrapper hasPicture = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<StateDrawing>> selectedDrawing =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Instance> instance = Optional.empty();
     private List<GlobalState> states = List.of();
-    private List<StateDrawing> diagrams = List.of();
-    private int selected;
-    private boolean visible;
-    private boolean upToDate = true;
+    private List<StateDrawing> drawings = List.of();
+    private int selectedStateIndex;
+    private boolean isViewVisible;
+    private boolean drawingsUpToDate = true;
 
-    PictureViewModel(StateDrawings kind, Threads threads) {
-        this.kind = kind;
-        job = new BackgroundJob<>(threads);
+    PictureViewModel(StateDrawingKind drawingKind, Threads threads) {
+        this.drawingKind = drawingKind;
+        drawingJob = new BackgroundJob<>(threads);
     }
 
     /// True when there is something to draw.
-    ReadOnlyBooleanProperty availableProperty() {
+    ReadOnlyBooleanProperty hasPictureProperty() {
         return hasPicture.getReadOnlyProperty();
     }
 
@@ -45,52 +45,53 @@ final class PictureViewModel {
     }
 
     /// Shows another execution, or nothing.
-    void show(Optional<Instance> newInstance, List<GlobalState> traceStates, int stateIndex) {
+    void showStates(Optional<Instance> newInstance, List<GlobalState> traceStates, int stateIndex) {
         instance = newInstance;
         states = traceStates;
-        selected = stateIndex;
-        upToDate = false;
-        job.discard();
-        hasPicture.set(newInstance.filter(it -> kind.isAvailable(it, traceStates)).isPresent());
+        selectedStateIndex = stateIndex;
+        drawingsUpToDate = false;
+        drawingJob.discardRun();
+        hasPicture.set(
+                newInstance.filter(it -> drawingKind.isAvailable(it, traceStates)).isPresent());
         if (!hasPicture.get()) {
-            diagrams = List.of();
+            drawings = List.of();
             selectedDrawing.set(Optional.empty());
         }
-        draw();
+        drawIfVisible();
     }
 
-    void select(int stateIndex) {
-        selected = stateIndex;
-        if (upToDate) {
-            update();
+    void selectState(int stateIndex) {
+        selectedStateIndex = stateIndex;
+        if (drawingsUpToDate) {
+            updateSelectedDrawing();
         }
     }
 
     /// Records whether the view is visible.
     void setVisible(boolean isVisible) {
-        visible = isVisible;
-        draw();
+        isViewVisible = isVisible;
+        drawIfVisible();
     }
 
-    private void draw() {
-        if (!visible || upToDate || !hasPicture.get()) {
+    private void drawIfVisible() {
+        if (!isViewVisible || drawingsUpToDate || !hasPicture.get()) {
             return;
         }
-        upToDate = true;
-        var model = instance.orElseThrow();
+        drawingsUpToDate = true;
+        var modelInstance = instance.orElseThrow();
         var traceStates = states;
-        job.start(
-                () -> kind.drawAll(model, traceStates),
-                result -> {
-                    diagrams = result;
-                    update();
+        drawingJob.start(
+                () -> drawingKind.drawAllStates(modelInstance, traceStates),
+                newDrawings -> {
+                    drawings = newDrawings;
+                    updateSelectedDrawing();
                 });
     }
 
-    private void update() {
+    private void updateSelectedDrawing() {
         selectedDrawing.set(
-                selected < diagrams.size()
-                        ? Optional.of(diagrams.get(selected))
+                selectedStateIndex < drawings.size()
+                        ? Optional.of(drawings.get(selectedStateIndex))
                         : Optional.empty());
     }
 }

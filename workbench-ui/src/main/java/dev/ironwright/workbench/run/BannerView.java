@@ -25,45 +25,45 @@ import java.util.Locale;
 public final class BannerView extends HBox {
 
     /// Warnings that need more height than this scroll.
-    private static final double WARNINGS_HEIGHT = 60;
+    private static final double MAX_WARNINGS_HEIGHT = 60;
 
-    private final Label headline = label("banner-headline");
-    private final Label detail = label("banner-detail");
-    private final Label evidence = label("banner-evidence");
-    private final Label warnings = label("banner-detail");
-    private final ScrollPane warningsPane = new ScrollPane(warnings);
+    private final Label headlineLabel = wrappingLabel("banner-headline");
+    private final Label detailLabel = wrappingLabel("banner-detail");
+    private final Label monospacedLabel = wrappingLabel("banner-evidence");
+    private final Label warningsLabel = wrappingLabel("banner-detail");
+    private final ScrollPane warningsPane = new ScrollPane(warningsLabel);
     private final StackPane iconHolder = new StackPane();
     private Severity severity = Severity.NEUTRAL;
 
     /// Prevents garbage collection, because the observed properties hold the model only
     /// weakly.
     @SuppressWarnings({"unused", "FieldCanBeLocal"})
-    private final BannerViewModel model;
+    private final BannerViewModel viewModel;
 
     /// @param buttons the controls at the right end
-    public BannerView(BannerViewModel model, Node... buttons) {
-        this.model = model;
+    public BannerView(BannerViewModel viewModel, Node... buttons) {
+        this.viewModel = viewModel;
         getStyleClass().add("banner");
         setAlignment(Pos.CENTER_LEFT);
         setMinHeight(USE_PREF_SIZE);
         iconHolder.setMinWidth(24);
         iconHolder.setAlignment(Pos.CENTER);
-        warnings.setId("banner-warnings");
+        warningsLabel.setId("banner-warnings");
         warningsPane.setFitToWidth(true);
         warningsPane.setMinHeight(USE_PREF_SIZE);
         warningsPane
                 .prefHeightProperty()
-                .bind(Bindings.min(warnings.heightProperty().add(2), WARNINGS_HEIGHT));
-        var texts = new VBox(2, headline, detail, evidence, warningsPane);
-        texts.setAlignment(Pos.CENTER_LEFT);
-        HBox.setHgrow(texts, Priority.ALWAYS);
-        getChildren().addAll(iconHolder, texts);
+                .bind(Bindings.min(warningsLabel.heightProperty().add(2), MAX_WARNINGS_HEIGHT));
+        var labelColumn = new VBox(2, headlineLabel, detailLabel, monospacedLabel, warningsPane);
+        labelColumn.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(labelColumn, Priority.ALWAYS);
+        getChildren().addAll(iconHolder, labelColumn);
         getChildren().addAll(buttons);
-        iconHolder.getChildren().setAll(icon(severity));
-        model.banner().subscribe(this::show);
+        iconHolder.getChildren().setAll(severityIcon(severity));
+        viewModel.banner().subscribe(this::showBanner);
     }
 
-    private static Label label(String styleClass) {
+    private static Label wrappingLabel(String styleClass) {
         var label = new Label();
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);
@@ -71,32 +71,32 @@ public final class BannerView extends HBox {
         return label;
     }
 
-    private void show(Banner summary) {
-        headline.setText(summary.headline());
-        setOptionalText(detail, summary.detail());
-        warnings.setText(summary.warnings());
-        Panes.show(warningsPane, !summary.warnings().isEmpty());
-        setOptionalText(evidence, summary.evidence());
-        evidence.setTooltip(Buttons.tooltip(summary.evidence()));
+    private void showBanner(Banner banner) {
+        headlineLabel.setText(banner.headline());
+        setOptionalText(detailLabel, banner.detailText());
+        warningsLabel.setText(banner.warnings());
+        Panes.setShown(warningsPane, !banner.warnings().isEmpty());
+        setOptionalText(monospacedLabel, banner.monospacedText());
+        monospacedLabel.setTooltip(Buttons.createTooltip(banner.monospacedText()));
         getStyleClass()
                 .removeAll(Arrays.stream(Severity.values()).map(BannerView::styleClass).toList());
-        getStyleClass().add(styleClass(summary.severity()));
-        if (summary.severity() != severity) {
-            severity = summary.severity();
-            iconHolder.getChildren().setAll(icon(severity));
+        getStyleClass().add(styleClass(banner.severity()));
+        if (banner.severity() != severity) {
+            severity = banner.severity();
+            iconHolder.getChildren().setAll(severityIcon(severity));
         }
     }
 
     private static void setOptionalText(Label label, String text) {
         label.setText(text);
-        Panes.show(label, !text.isEmpty());
+        Panes.setShown(label, !text.isEmpty());
     }
 
     private static String styleClass(Severity severity) {
         return "banner-" + severity.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Node icon(Severity severity) {
+    private static Node severityIcon(Severity severity) {
         return switch (severity) {
             case NEUTRAL -> Icons.of(Feather.INFO);
             case WORKING -> {

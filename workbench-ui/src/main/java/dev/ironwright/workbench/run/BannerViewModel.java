@@ -3,7 +3,7 @@ package dev.ironwright.workbench.run;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;
@@ -18,31 +18,33 @@ public final class BannerViewModel {
 
     /// @param modelName the open model's name, or an empty string
     /// @param disabledReason why Run is disabled, or an empty string
-    /// @param pageBanner a banner that overrides the search status
+    /// @param overridingBanner a banner that overrides the search status
     public BannerViewModel(
-            RunViewModel run,
+            RunViewModel runViewModel,
             ObservableValue<String> modelName,
             ObservableValue<String> disabledReason,
-            ObservableValue<Optional<Banner>> pageBanner) {
+            ObservableValue<Optional<Banner>> overridingBanner) {
         banner =
                 Bindings.createObjectBinding(
                         () ->
-                                pageBanner
+                                overridingBanner
                                         .getValue()
-                                        .orElseGet(() -> ofRun(run, modelName, disabledReason)),
-                        run.stateProperty(),
-                        run.outdatedProperty(),
+                                        .orElseGet(() ->
+                                                bannerForRun(
+                                                        runViewModel, modelName, disabledReason)),
+                        runViewModel.stateProperty(),
+                        runViewModel.resultOutdatedProperty(),
                         modelName,
                         disabledReason,
-                        pageBanner);
+                        overridingBanner);
     }
 
-    private static Banner ofRun(
-            RunViewModel run,
+    private static Banner bannerForRun(
+            RunViewModel runViewModel,
             ObservableValue<String> modelName,
             ObservableValue<String> disabledReason) {
-        var summary = describeRun(run, modelName, disabledReason);
-        return run.outdatedProperty().get() ? markOutdated(summary) : summary;
+        var runBanner = describeRun(runViewModel, modelName, disabledReason);
+        return runViewModel.resultOutdatedProperty().get() ? markOutdated(runBanner) : runBanner;
     }
 
     public ObjectBinding<Banner> banner() {
@@ -50,29 +52,32 @@ public final class BannerViewModel {
     }
 
     private static Banner describeRun(
-            RunViewModel run,
+            RunViewModel runViewModel,
             ObservableValue<String> modelName,
             ObservableValue<String> disabledReason) {
-        return switch (run.stateProperty().get()) {
+        return switch (runViewModel.stateProperty().get()) {
             case RunState.Idle _ -> idleBanner(modelName.getValue(), disabledReason.getValue());
-            case RunState.Running running -> runningBanner(running);
-            case RunState.Finished(var subject, _, _) ->
+            case RunState.Running runningState -> runningBanner(runningState);
+            case RunState.Finished(var configuredModel, _, _) ->
                     Banner.of(
-                            subject.name(),
-                            subject.document(run.resultProperty().get().orElseThrow()).summary());
-            case RunState.Crashed(var subject, CheckpointException cause) ->
+                            configuredModel.name(),
+                            configuredModel
+                                    .toCheckDocument(
+                                            runViewModel.lastReportProperty().get().orElseThrow())
+                                    .summaryReport());
+            case RunState.Crashed(var configuredModel, CheckpointException cause) ->
                     new Banner(
                             Severity.BAD,
-                            subject.name() + ": cannot save or resume the checkpoint",
+                            configuredModel.name() + ": cannot save or resume the checkpoint",
                             String.valueOf(cause.getMessage()),
                             "");
-            case RunState.Crashed(var subject, var thrown) ->
+            case RunState.Crashed(var configuredModel, var failure) ->
                     new Banner(
                             Severity.BAD,
-                            "The search of " + subject.name() + " crashed",
+                            "The search of " + configuredModel.name() + " crashed",
                             "This is a bug in Ironwright, not in your model. Please"
                                     + " report it.",
-                            thrown.toString());
+                            failure.toString());
         };
     }
 
@@ -93,32 +98,39 @@ public final class BannerViewModel {
                 : new Banner(Severity.NEUTRAL, modelName + " cannot run yet", disabledReason, "");
     }
 
-    private static Banner runningBanner(RunState.Running running) {
-        var name = running.subject().name();
+    private static Banner runningBanner(RunState.Running runningState) {
+        var modelName = runningState.configuredModel().name();
         var headline =
-                switch (running.phase()) {
-                    case ACTIVE -> "Exploring " + name + startSuffix(running.subject());
-                    case PAUSED -> name + " is paused";
-                    case STOPPING -> "Stopping " + name;
+                switch (runningState.phase()) {
+                    case ACTIVE ->
+                            "Exploring "
+                                    + modelName
+                                    + startPointSuffix(runningState.configuredModel());
+                    case PAUSED -> modelName + " is paused";
+                    case STOPPING -> "Stopping " + modelName;
                 };
-        var detail =
-                running.latest()
-                        .map(snapshot -> SearchStatistics.line(snapshot.census()))
+        var progressText =
+                runningState
+                        .latestProgress()
+                        .map(snapshot -> SearchStatistics.summaryLine(snapshot.census()))
                         .orElse("Preparing the initial states.");
         var severity =
-                running.phase() == RunState.Phase.PAUSED ? Severity.WAITING : Severity.WORKING;
-        return new Banner(severity, headline, detail, "");
+                runningState.phase() == RunState.Phase.PAUSED ? Severity.WAITING : Severity.WORKING;
+        return new Banner(severity, headline, progressText, "");
     }
 
-    private static String startSuffix(Subject subject) {
-        return subject.prefix().map(it -> " after " + Words.steps(it)).orElse("");
+    private static String startPointSuffix(ConfiguredModel configuredModel) {
+        return configuredModel
+                .prefixTrace()
+                .map(it -> " after " + TextFormat.formatStepCount(it))
+                .orElse("");
     }
 
-    private static Banner markOutdated(Banner summary) {
+    private static Banner markOutdated(Banner runBanner) {
         return new Banner(
                 Severity.NEUTRAL,
-                "Before your last changes: " + summary.headline(),
+                "Before your last changes: " + runBanner.headline(),
                 "Run again to update the result.",
-                summary.evidence());
+                runBanner.monospacedText());
     }
 }

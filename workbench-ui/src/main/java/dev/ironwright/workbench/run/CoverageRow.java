@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,59 +13,62 @@ import java.util.stream.Collectors;
 
 /// The coverage statistics of one action or claim.
 ///
-/// @param enabled how often the action was enabled, or the claim was evaluated
-/// @param newStates how often the action led to a new state; empty for a claim
-/// @param reasons why the action was disabled, most frequent reason first
-/// @param neverUsed whether the action was never enabled, or the claim never evaluated
+/// @param enabledCountText how often the action was enabled, or the claim was evaluated
+/// @param newStateCountText how often the action led to a new state; empty for a claim
+/// @param skipReasons why the action was disabled, most frequent reason first
+/// @param isNeverUsed whether the action was never enabled, or the claim never evaluated
 public record CoverageRow(
-        String kind,
+        String kindLabel,
         String name,
-        String enabled,
-        String newStates,
-        String reasons,
-        boolean neverUsed) {
+        String enabledCountText,
+        String newStateCountText,
+        String skipReasons,
+        boolean isNeverUsed) {
 
     /// The lines of a report: actions, then claims.
-    static List<CoverageRow> of(Report report) {
+    static List<CoverageRow> rowsOf(Report report) {
         var rows = new ArrayList<CoverageRow>();
         report.coverage()
                 .actions()
-                .forEach(action -> rows.add(row(action, report.census().symbolic().isEmpty())));
+                .forEach(actionCoverage ->
+                        rows.add(createRow(actionCoverage, report.census().symbolic().isEmpty())));
         report.coverage()
                 .claims()
-                .forEach(claim ->
+                .forEach(claimCoverage ->
                         rows.add(
-                                row(
-                                        ClaimKind.of(report.instance().model(), claim.claim()),
-                                        claim)));
+                                createRow(
+                                        ClaimKind.of(
+                                                report.instance().model(), claimCoverage.claim()),
+                                        claimCoverage)));
         return rows;
     }
 
-    private static CoverageRow row(ActionCoverage action, boolean isExplicitSearch) {
+    private static CoverageRow createRow(ActionCoverage actionCoverage, boolean isExplicitSearch) {
         return new CoverageRow(
                 "action",
-                action.action(),
-                Words.count(action.enabled()),
-                isExplicitSearch ? Words.count(action.fresh()) : "–",
-                reasons(action.skipped()),
-                action.enabled() == 0);
+                actionCoverage.action(),
+                TextFormat.formatCount(actionCoverage.enabled()),
+                isExplicitSearch ? TextFormat.formatCount(actionCoverage.fresh()) : "–",
+                formatSkipReasons(actionCoverage.skipped()),
+                actionCoverage.enabled() == 0);
     }
 
-    private static CoverageRow row(ClaimKind kind, ClaimCoverage claim) {
-        var neverEvaluated = claim.tuples() == 0 && kind.mustBeAsked();
+    private static CoverageRow createRow(ClaimKind claimKind, ClaimCoverage claimCoverage) {
+        var neverEvaluated = claimCoverage.tuples() == 0 && claimKind.isVacuousIfUnevaluated();
         return new CoverageRow(
-                kind.word(),
-                claim.claim(),
-                Words.count(claim.tuples()),
+                claimKind.displayName(),
+                claimCoverage.claim(),
+                TextFormat.formatCount(claimCoverage.tuples()),
                 "",
                 neverEvaluated ? "never evaluated: no matching arguments" : "",
                 neverEvaluated);
     }
 
-    private static String reasons(Map<String, Long> skipCountsByReason) {
+    private static String formatSkipReasons(Map<String, Long> skipCountsByReason) {
         return skipCountsByReason.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(e -> e.getKey() + " " + Words.count(e.getValue()))
+                .map(reasonCount ->
+                        reasonCount.getKey() + " " + TextFormat.formatCount(reasonCount.getValue()))
                 .collect(Collectors.joining(" · "));
     }
 }

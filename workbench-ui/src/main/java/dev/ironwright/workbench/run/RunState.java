@@ -11,16 +11,22 @@ public sealed interface RunState {
     /// No search has run since the model was opened.
     record Idle() implements RunState {}
 
-    /// The search is in progress; `latest` is its most recent progress report, if any.
-    record Running(Subject subject, Phase phase, Optional<Progress.Snapshot> latest)
+    /// The search is in progress; `latestProgress` is its most recent progress report, if any.
+    record Running(
+            ConfiguredModel configuredModel,
+            Phase phase,
+            Optional<Progress.Snapshot> latestProgress)
             implements RunState {}
 
-    /// The search ended with a verdict; `latest` is its last progress report, if any.
-    record Finished(Subject subject, Report report, Optional<Progress.Snapshot> latest)
+    /// The search ended with a verdict; `latestProgress` is its last progress report, if any.
+    record Finished(
+            ConfiguredModel configuredModel,
+            Report report,
+            Optional<Progress.Snapshot> latestProgress)
             implements RunState {}
 
     /// The search threw an exception that the model did not cause.
-    record Crashed(Subject subject, Throwable thrown) implements RunState {}
+    record Crashed(ConfiguredModel configuredModel, Throwable failure) implements RunState {}
 
     /// Whether an active search is running, paused or stopping.
     enum Phase {
@@ -30,17 +36,17 @@ public sealed interface RunState {
     }
 
     /// True while the search can be paused or stopped.
-    default boolean running() {
+    default boolean isRunning() {
         return this instanceof Running;
     }
 
     /// Returns the subject of the current or last search.
-    default Optional<Subject> subjectOfRun() {
+    default Optional<ConfiguredModel> searchedModel() {
         return switch (this) {
             case Idle _ -> Optional.empty();
-            case Running(var subject, _, _) -> Optional.of(subject);
-            case Finished(var subject, _, _) -> Optional.of(subject);
-            case Crashed(var subject, _) -> Optional.of(subject);
+            case Running(var configuredModel, _, _) -> Optional.of(configuredModel);
+            case Finished(var configuredModel, _, _) -> Optional.of(configuredModel);
+            case Crashed(var configuredModel, _) -> Optional.of(configuredModel);
         };
     }
 }

@@ -3,8 +3,8 @@ package dev.ironwright.workbench.run;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.workbench.run.RunState.Phase;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.Bindings;
@@ -19,107 +19,114 @@ import java.util.Optional;
 /// Starts, pauses and stops one search at a time, and exposes its progress and result.
 public final class RunViewModel {
 
-    private final Services.Check check;
-    private final BackgroundJob<Progress.Snapshot> job;
-    private final ReadOnlyObjectWrapper<RunState> state =
+    private final BackendServices.CheckService checkService;
+    private final BackgroundJob<Progress.Snapshot> searchJob;
+    private final ReadOnlyObjectWrapper<RunState> runState =
             new ReadOnlyObjectWrapper<>(new RunState.Idle());
-    private final ReadOnlyObjectWrapper<Optional<LivenessReport>> result =
+    private final ReadOnlyObjectWrapper<Optional<LivenessReport>> lastReport =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final BooleanBinding running =
-            Bindings.createBooleanBinding(() -> state.get().running(), state);
-    private final BooleanBinding paused =
-            Bindings.createBooleanBinding(() -> phase(state.get()) == Phase.PAUSED, state);
-    private final ReadOnlyBooleanWrapper outdated = new ReadOnlyBooleanWrapper();
-    private final SearchHistory history = new SearchHistory();
+    private final BooleanBinding isRunning =
+            Bindings.createBooleanBinding(() -> runState.get().isRunning(), runState);
+    private final BooleanBinding isPaused =
+            Bindings.createBooleanBinding(() -> phaseOf(runState.get()) == Phase.PAUSED, runState);
+    private final ReadOnlyBooleanWrapper isResultOutdated = new ReadOnlyBooleanWrapper();
+    private final SearchHistory searchHistory = new SearchHistory();
     private boolean sourceEdited;
     private boolean optionsChanged;
 
-    public RunViewModel(Services.Check check, Threads threads) {
-        this.check = check;
-        job = new BackgroundJob<>(threads);
+    public RunViewModel(BackendServices.CheckService checkService, Threads threads) {
+        this.checkService = checkService;
+        searchJob = new BackgroundJob<>(threads);
     }
 
     public ReadOnlyObjectProperty<RunState> stateProperty() {
-        return state.getReadOnlyProperty();
+        return runState.getReadOnlyProperty();
     }
 
     /// The result of the last search. It is set before the state changes to finished.
-    public ReadOnlyObjectProperty<Optional<LivenessReport>> resultProperty() {
-        return result.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<LivenessReport>> lastReportProperty() {
+        return lastReport.getReadOnlyProperty();
     }
 
     /// True while the search goes on, paused or not.
-    public BooleanBinding running() {
-        return running;
+    public BooleanBinding isRunning() {
+        return isRunning;
     }
 
     /// True while the search waits to be resumed.
-    public BooleanBinding paused() {
-        return paused;
+    public BooleanBinding isPaused() {
+        return isPaused;
     }
 
     /// True when the model, its bounds or the options were changed after the run.
-    public ReadOnlyBooleanProperty outdatedProperty() {
-        return outdated.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty resultOutdatedProperty() {
+        return isResultOutdated.getReadOnlyProperty();
     }
 
     /// Returns the search's statistics over time. They change only when the state does.
-    public SearchHistory history() {
-        return history;
+    public SearchHistory searchHistory() {
+        return searchHistory;
     }
 
     /// Starts a search, unless one is running.
-    public void start(Subject subject) {
-        if (state.get().running()) {
+    public void startSearch(ConfiguredModel configuredModel) {
+        if (runState.get().isRunning()) {
             return;
         }
-        history.clear();
+        searchHistory.clear();
         resetOutdated();
-        state.set(new RunState.Running(subject, Phase.ACTIVE, Optional.empty()));
-        job.start(
-                (control, progress) ->
-                        check.check(subject.request(), control, BackgroundJob.snapshots(progress)),
-                this::show,
+        runState.set(new RunState.Running(configuredModel, Phase.ACTIVE, Optional.empty()));
+        searchJob.start(
+                (searchControl, onProgress) ->
+                        checkService.check(
+                                configuredModel.checkRequest(),
+                                searchControl,
+                                BackgroundJob.snapshotListener(onProgress)),
+                this::showProgress,
                 report -> {
-                    history.addFinal(report.report().census());
-                    result.set(Optional.of(report));
-                    state.set(new RunState.Finished(subject, report.report(), latestProgress()));
+                    searchHistory.addFinalSample(report.report().census());
+                    lastReport.set(Optional.of(report));
+                    runState.set(
+                            new RunState.Finished(
+                                    configuredModel, report.report(), latestProgress()));
                 },
-                thrown -> state.set(new RunState.Crashed(subject, thrown)));
+                failure -> runState.set(new RunState.Crashed(configuredModel, failure)));
     }
 
     /// Pauses a running search, or resumes a paused one.
     public void togglePause() {
-        if (!(state.get() instanceof RunState.Running(var subject, var phase, var latest))) {
+        if (!(runState.get()
+                instanceof RunState.Running(var configuredModel, var phase, var latestSnapshot))) {
             return;
         }
         switch (phase) {
             case ACTIVE -> {
-                job.control().pause();
-                state.set(new RunState.Running(subject, Phase.PAUSED, latest));
+                searchJob.stopControl().pause();
+                runState.set(new RunState.Running(configuredModel, Phase.PAUSED, latestSnapshot));
             }
             case PAUSED -> {
-                job.control().resume();
-                state.set(new RunState.Running(subject, Phase.ACTIVE, latest));
+                searchJob.stopControl().resume();
+                runState.set(new RunState.Running(configuredModel, Phase.ACTIVE, latestSnapshot));
             }
             case STOPPING -> {}
         }
     }
 
     /// Asks the search to stop. It still reports a partial verdict.
-    public void stop() {
-        if (state.get() instanceof RunState.Running(var subject, _, var latest)) {
-            job.control().stop();
-            state.set(new RunState.Running(subject, Phase.STOPPING, latest));
+    public void stopSearch() {
+        if (runState.get()
+                instanceof RunState.Running(var configuredModel, _, var latestSnapshot)) {
+            searchJob.stopControl().stop();
+            runState.set(new RunState.Running(configuredModel, Phase.STOPPING, latestSnapshot));
         }
     }
 
     /// Discards the last result when another model is opened. A running search is unaffected.
     public void clearResult() {
-        if (!state.get().running()) {
+        if (!runState.get().isRunning()) {
             resetOutdated();
-            history.clear();
-            state.set(new RunState.Idle());
+            searchHistory.clear();
+            runState.set(new RunState.Idle());
         }
     }
 
@@ -131,12 +138,14 @@ public final class RunViewModel {
 
     /// Marks the result as outdated while the form's command differs from the one that was
     /// run.
-    public void commandChanged(String modelNameOrPath, String command) {
+    public void onCommandLineChanged(String modelNameOrPath, String commandLine) {
         optionsChanged =
-                state.get()
-                        .subjectOfRun()
-                        .filter(subject -> subject.modelNameOrPath().equals(modelNameOrPath))
-                        .filter(subject -> !subject.command().equals(command))
+                runState.get()
+                        .searchedModel()
+                        .filter(configuredModel ->
+                                configuredModel.modelNameOrPath().equals(modelNameOrPath))
+                        .filter(configuredModel ->
+                                !configuredModel.commandLine().equals(commandLine))
                         .isPresent();
         updateOutdated();
     }
@@ -144,27 +153,28 @@ public final class RunViewModel {
     private void resetOutdated() {
         sourceEdited = false;
         optionsChanged = false;
-        outdated.set(false);
+        isResultOutdated.set(false);
     }
 
     private void updateOutdated() {
-        outdated.set((sourceEdited || optionsChanged) && !(state.get() instanceof RunState.Idle));
+        isResultOutdated.set(
+                (sourceEdited || optionsChanged) && !(runState.get() instanceof RunState.Idle));
     }
 
     private Optional<Progress.Snapshot> latestProgress() {
-        return state.get() instanceof RunState.Running(_, _, var snapshot)
+        return runState.get() instanceof RunState.Running(_, _, var snapshot)
                 ? snapshot
                 : Optional.empty();
     }
 
-    private static Phase phase(RunState state) {
-        return state instanceof RunState.Running(_, var phase, _) ? phase : Phase.ACTIVE;
+    private static Phase phaseOf(RunState runState) {
+        return runState instanceof RunState.Running(_, var phase, _) ? phase : Phase.ACTIVE;
     }
 
-    private void show(Progress.Snapshot snapshot) {
-        if (state.get() instanceof RunState.Running(var subject, var phase, _)) {
-            history.add(snapshot.census());
-            state.set(new RunState.Running(subject, phase, Optional.of(snapshot)));
+    private void showProgress(Progress.Snapshot snapshot) {
+        if (runState.get() instanceof RunState.Running(var configuredModel, var phase, _)) {
+            searchHistory.addSample(snapshot.census());
+            runState.set(new RunState.Running(configuredModel, phase, Optional.of(snapshot)));
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.run;
 
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.workbench.controls.SharpCanvas;
-import dev.ironwright.workbench.run.SearchHistory.Point;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.workbench.controls.ZoomAwareCanvas;
+import dev.ironwright.workbench.run.SearchHistory.Sample;
 import dev.ironwright.workbench.theme.Fonts;
 import dev.ironwright.workbench.theme.Palette;
 
@@ -26,9 +26,9 @@ final class SearchChart extends Region {
     private static final double TOP_MARGIN = 40;
     private static final double BOTTOM_MARGIN = 30;
 
-    private final SharpCanvas canvas = new SharpCanvas();
+    private final ZoomAwareCanvas canvas = new ZoomAwareCanvas();
     private final ObservableValue<Palette> palette;
-    private List<Point> points = List.of();
+    private List<Sample> samples = List.of();
 
     SearchChart(ObservableValue<Palette> palette) {
         this.palette = palette;
@@ -37,8 +37,8 @@ final class SearchChart extends Region {
         palette.subscribe(_ -> paint());
     }
 
-    void show(List<Point> history) {
-        points = history;
+    void showSamples(List<Sample> newSamples) {
+        samples = newSamples;
         paint();
     }
 
@@ -51,26 +51,43 @@ final class SearchChart extends Region {
     private void paint() {
         var colours = palette.getValue();
         var graphics = canvas.graphics();
-        graphics.setFill(colours.surface());
+        graphics.setFill(colours.backgroundColour());
         graphics.fillRect(0, 0, canvas.logicalWidth(), canvas.logicalHeight());
-        if (points.isEmpty() || plotWidth() < 80 || plotHeight() < 40) {
+        if (samples.isEmpty() || plotWidth() < 80 || plotHeight() < 40) {
             return;
         }
-        double time = Math.max(0.05, points.getLast().seconds());
-        double states = AxisScale.roundedMaximum(maximum(Point::distinct, Point::queued));
-        double depth = AxisScale.roundedMaximum(maximum(Point::depth, Point::depth));
-        drawGrid(graphics, colours, time, states, depth);
-        drawArea(graphics, colours.lane(0), Point::distinct, time, states);
-        if (points.getLast().explicit()) {
-            drawArea(graphics, colours.lane(3), Point::queued, time, states);
-            drawLine(graphics, colours.lane(2), Point::depth, time, depth, 1.4);
+        double maxSeconds = Math.max(0.05, samples.getLast().elapsedSeconds());
+        double stateAxisMax =
+                AxisScale.roundedMaximum(
+                        maxSampleValue(Sample::distinctStateCount, Sample::queuedStateCount));
+        double depthAxisMax =
+                AxisScale.roundedMaximum(maxSampleValue(Sample::depth, Sample::depth));
+        drawGrid(graphics, colours, maxSeconds, stateAxisMax, depthAxisMax);
+        drawArea(
+                graphics,
+                colours.roleColour(0),
+                Sample::distinctStateCount,
+                maxSeconds,
+                stateAxisMax);
+        if (samples.getLast().isExplicitSearch()) {
+            drawArea(
+                    graphics,
+                    colours.roleColour(3),
+                    Sample::queuedStateCount,
+                    maxSeconds,
+                    stateAxisMax);
+            drawLine(graphics, colours.roleColour(2), Sample::depth, maxSeconds, depthAxisMax, 1.4);
         }
         drawLegend(graphics, colours);
     }
 
-    private double maximum(ToDoubleFunction<Point> first, ToDoubleFunction<Point> second) {
-        return points.stream()
-                .mapToDouble(p -> Math.max(first.applyAsDouble(p), second.applyAsDouble(p)))
+    private double maxSampleValue(
+            ToDoubleFunction<Sample> firstSeries, ToDoubleFunction<Sample> secondSeries) {
+        return samples.stream()
+                .mapToDouble(sample ->
+                        Math.max(
+                                firstSeries.applyAsDouble(sample),
+                                secondSeries.applyAsDouble(sample)))
                 .max()
                 .orElse(1);
     }
@@ -83,38 +100,48 @@ final class SearchChart extends Region {
         return canvas.logicalHeight() - TOP_MARGIN - BOTTOM_MARGIN;
     }
 
-    private double x(double seconds, double maximum) {
-        return LEFT_MARGIN + plotWidth() * seconds / maximum;
+    private double toPixelX(double seconds, double axisMax) {
+        return LEFT_MARGIN + plotWidth() * seconds / axisMax;
     }
 
-    private double y(double value, double maximum) {
-        return TOP_MARGIN + plotHeight() * (1 - value / maximum);
+    private double toPixelY(double value, double axisMax) {
+        return TOP_MARGIN + plotHeight() * (1 - value / axisMax);
     }
 
     private void drawGrid(
-            GraphicsContext graphics, Palette colours, double time, double states, double depth) {
-        graphics.setFont(Fonts.text(11));
+            GraphicsContext graphics,
+            Palette colours,
+            double maxSeconds,
+            double stateAxisMax,
+            double depthAxisMax) {
+        graphics.setFont(Fonts.regularFont(11));
         graphics.setTextBaseline(VPos.CENTER);
         graphics.setLineWidth(1);
         for (int i = 0; i <= 4; i++) {
-            double y = Math.round(y(i, 4)) + 0.5;
-            graphics.setStroke(colours.blend(colours.line(), i == 0 ? 1 : 0.6));
-            graphics.strokeLine(LEFT_MARGIN, y, LEFT_MARGIN + plotWidth(), y);
+            double gridLineY = Math.round(toPixelY(i, 4)) + 0.5;
+            graphics.setStroke(
+                    colours.blendWithBackground(colours.gridLineColour(), i == 0 ? 1 : 0.6));
+            graphics.strokeLine(LEFT_MARGIN, gridLineY, LEFT_MARGIN + plotWidth(), gridLineY);
             graphics.setTextAlign(TextAlignment.RIGHT);
-            graphics.setFill(colours.muted());
-            graphics.fillText(AxisScale.label(states * i / 4), LEFT_MARGIN - 8, y);
-            if (points.getLast().explicit()) {
+            graphics.setFill(colours.mutedTextColour());
+            graphics.fillText(
+                    AxisScale.formatTickLabel(stateAxisMax * i / 4), LEFT_MARGIN - 8, gridLineY);
+            if (samples.getLast().isExplicitSearch()) {
                 graphics.setTextAlign(TextAlignment.LEFT);
-                graphics.setFill(colours.lane(2));
-                graphics.fillText(AxisScale.label(depth * i / 4), LEFT_MARGIN + plotWidth() + 8, y);
+                graphics.setFill(colours.roleColour(2));
+                graphics.fillText(
+                        AxisScale.formatTickLabel(depthAxisMax * i / 4),
+                        LEFT_MARGIN + plotWidth() + 8,
+                        gridLineY);
             }
         }
-        graphics.setFill(colours.muted());
+        graphics.setFill(colours.mutedTextColour());
         graphics.setTextAlign(TextAlignment.CENTER);
         for (int i = 0; i <= 4; i++) {
             graphics.fillText(
-                    String.format(Locale.ROOT, time < 4 ? "%.2f s" : "%.1f s", time * i / 4),
-                    x(i, 4),
+                    String.format(
+                            Locale.ROOT, maxSeconds < 4 ? "%.2f s" : "%.1f s", maxSeconds * i / 4),
+                    toPixelX(i, 4),
                     canvas.logicalHeight() - BOTTOM_MARGIN / 2);
         }
     }
@@ -122,71 +149,76 @@ final class SearchChart extends Region {
     private void drawArea(
             GraphicsContext graphics,
             Color colour,
-            ToDoubleFunction<Point> value,
-            double time,
-            double maximum) {
+            ToDoubleFunction<Sample> series,
+            double maxSeconds,
+            double axisMax) {
         graphics.beginPath();
-        graphics.moveTo(x(0, time), y(0, maximum));
-        points.forEach(
-                p -> graphics.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
-        graphics.lineTo(x(points.getLast().seconds(), time), y(0, maximum));
+        graphics.moveTo(toPixelX(0, maxSeconds), toPixelY(0, axisMax));
+        samples.forEach(sample ->
+                graphics.lineTo(
+                        toPixelX(sample.elapsedSeconds(), maxSeconds),
+                        toPixelY(series.applyAsDouble(sample), axisMax)));
+        graphics.lineTo(
+                toPixelX(samples.getLast().elapsedSeconds(), maxSeconds), toPixelY(0, axisMax));
         graphics.closePath();
         graphics.setFill(colour.deriveColor(0, 1, 1, 0.14));
         graphics.fill();
-        drawLine(graphics, colour, value, time, maximum, 2);
+        drawLine(graphics, colour, series, maxSeconds, axisMax, 2);
     }
 
     private void drawLine(
             GraphicsContext graphics,
             Color colour,
-            ToDoubleFunction<Point> value,
-            double time,
-            double maximum,
-            double width) {
+            ToDoubleFunction<Sample> series,
+            double maxSeconds,
+            double axisMax,
+            double lineWidth) {
         graphics.setStroke(colour);
-        graphics.setLineWidth(width);
+        graphics.setLineWidth(lineWidth);
         graphics.beginPath();
-        graphics.moveTo(x(0, time), y(0, maximum));
-        points.forEach(
-                p -> graphics.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
+        graphics.moveTo(toPixelX(0, maxSeconds), toPixelY(0, axisMax));
+        samples.forEach(sample ->
+                graphics.lineTo(
+                        toPixelX(sample.elapsedSeconds(), maxSeconds),
+                        toPixelY(series.applyAsDouble(sample), axisMax)));
         graphics.stroke();
     }
 
     private void drawLegend(GraphicsContext graphics, Palette colours) {
-        var last = points.getLast();
-        double x = LEFT_MARGIN;
-        x =
+        var lastSample = samples.getLast();
+        double legendX = LEFT_MARGIN;
+        legendX =
                 drawLegendEntry(
                         graphics,
                         colours,
-                        x,
-                        colours.lane(0),
-                        "Distinct " + Words.count(last.distinct()));
-        if (last.explicit()) {
-            x =
+                        legendX,
+                        colours.roleColour(0),
+                        "Distinct " + TextFormat.formatCount(lastSample.distinctStateCount()));
+        if (lastSample.isExplicitSearch()) {
+            legendX =
                     drawLegendEntry(
                             graphics,
                             colours,
-                            x,
-                            colours.lane(3),
-                            "Queue " + Words.count(last.queued()));
+                            legendX,
+                            colours.roleColour(3),
+                            "Queue " + TextFormat.formatCount(lastSample.queuedStateCount()));
             drawLegendEntry(
                     graphics,
                     colours,
-                    x,
-                    colours.lane(2),
-                    "Depth " + last.depth() + " (right scale)");
+                    legendX,
+                    colours.roleColour(2),
+                    "Depth " + lastSample.depth() + " (right scale)");
         }
     }
 
     private static double drawLegendEntry(
-            GraphicsContext graphics, Palette colours, double x, Color colour, String text) {
+            GraphicsContext graphics, Palette colours, double legendX, Color colour, String text) {
         graphics.setFill(colour);
-        graphics.fillRoundRect(x, TOP_MARGIN / 2 - 5, 10, 10, 4, 4);
-        graphics.setFill(colours.text());
+        graphics.fillRoundRect(legendX, TOP_MARGIN / 2 - 5, 10, 10, 4, 4);
+        graphics.setFill(colours.textColour());
         graphics.setTextAlign(TextAlignment.LEFT);
-        graphics.setFont(Fonts.text(12));
-        graphics.fillText(text, x + 16, TOP_MARGIN / 2);
-        return x + 16 + 7.2 * text.length() + 24;
+        graphics.setFont(Fonts.regularFont(12));
+        graphics.fillText(text, legendX + 16, TOP_MARGIN / 2);
+        return legendX + 16 + 7.2 * text.length() + 24;
     }
 }

@@ -10,53 +10,60 @@ public final class SearchHistory {
 
     /// The search statistics at one point in time.
     ///
-    /// @param explicit false for a symbolic search, which has no queue or depth to plot
-    public record Point(double seconds, long distinct, long queued, int depth, boolean explicit) {
+    /// @param isExplicitSearch false for a symbolic search, which has no queue or depth to plot
+    public record Sample(
+            double elapsedSeconds,
+            long distinctStateCount,
+            long queuedStateCount,
+            int depth,
+            boolean isExplicitSearch) {
 
-        static Point of(Census census) {
-            return new Point(
-                    census.elapsed().toNanos() / 1e9,
-                    census.distinct(),
-                    census.queued(),
-                    census.depth(),
-                    census.symbolic().isEmpty());
+        static Sample of(Census searchStatistics) {
+            return new Sample(
+                    searchStatistics.elapsed().toNanos() / 1e9,
+                    searchStatistics.distinct(),
+                    searchStatistics.queued(),
+                    searchStatistics.depth(),
+                    searchStatistics.symbolic().isEmpty());
         }
     }
 
-    private static final int MAX_POINTS = 600;
+    private static final int MAX_SAMPLES = 600;
 
-    private final List<Point> points = new ArrayList<>();
-    private double spacing;
+    private final List<Sample> samples = new ArrayList<>();
+    private double minSpacingSeconds;
 
     /// Adds a sample unless it is too close to the previous one.
-    void add(Census census) {
-        var point = Point.of(census);
-        if (points.isEmpty() || point.seconds() - points.getLast().seconds() >= spacing) {
-            points.add(point);
+    void addSample(Census searchStatistics) {
+        var sample = Sample.of(searchStatistics);
+        if (samples.isEmpty()
+                || sample.elapsedSeconds() - samples.getLast().elapsedSeconds()
+                        >= minSpacingSeconds) {
+            samples.add(sample);
         }
-        if (points.size() > MAX_POINTS) {
-            dropEverySecondPoint();
+        if (samples.size() > MAX_SAMPLES) {
+            dropEverySecondSample();
         }
     }
 
     /// Adds the final sample unconditionally.
-    void addFinal(Census census) {
-        points.add(Point.of(census));
+    void addFinalSample(Census searchStatistics) {
+        samples.add(Sample.of(searchStatistics));
     }
 
     void clear() {
-        points.clear();
-        spacing = 0;
+        samples.clear();
+        minSpacingSeconds = 0;
     }
 
-    public List<Point> points() {
-        return List.copyOf(points);
+    public List<Sample> samples() {
+        return List.copyOf(samples);
     }
 
-    private void dropEverySecondPoint() {
-        for (int i = points.size() - 2; i > 0; i -= 2) {
-            points.remove(i);
+    private void dropEverySecondSample() {
+        for (int i = samples.size() - 2; i > 0; i -= 2) {
+            samples.remove(i);
         }
-        spacing = 2 * points.getLast().seconds() / MAX_POINTS;
+        minSpacingSeconds = 2 * samples.getLast().elapsedSeconds() / MAX_SAMPLES;
     }
 }

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.run;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.CopyField;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.run.StatisticTiles.Statistic;
 import dev.ironwright.workbench.theme.Palette;
 
@@ -28,37 +28,40 @@ import java.util.List;
 /// The Search page: statistics, a progress chart, coverage and analysis tabs.
 public final class SearchView extends VBox {
 
-    private final List<Label> values = new ArrayList<>();
-    private final SplitPane body = new SplitPane();
+    private final List<Label> statisticValueLabels = new ArrayList<>();
+    private final SplitPane bodySplit = new SplitPane();
     private boolean chartCollapsed;
 
     /// @param extraTabs the analysis tabs that follow the Coverage tab
-    public SearchView(RunViewModel model, ObservableValue<Palette> palette, Tab... extraTabs) {
+    public SearchView(
+            RunViewModel runViewModel, ObservableValue<Palette> palette, Tab... extraTabs) {
         getStyleClass().add("search");
         var chart = new SearchChart(palette);
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.ACTIVITY,
                         "No search yet",
                         "Press F5 to run a search. This chart plots its state count,"
                                 + " queue size and depth.");
-        var top = new StackPane(chart, placeholder);
-        top.setMinHeight(0);
-        body.getItems().addAll(top, tabs(model, extraTabs));
-        body.setOrientation(Orientation.VERTICAL);
-        Panes.setInitialDividers(body, 0.5);
-        VBox.setVgrow(body, Priority.ALWAYS);
-        var command = new ReadOnlyStringWrapper("");
-        getChildren().addAll(tiles(), commandLine(command), body);
-        model.stateProperty()
-                .subscribe(state -> {
-                    show(StatisticTiles.of(state));
-                    chart.show(model.history().points());
-                    Panes.show(placeholder, state instanceof RunState.Idle);
-                    command.set(state.subjectOfRun().map(Subject::command).orElse(""));
-                    if (chartCollapsed && state.running()) {
+        var chartPane = new StackPane(chart, placeholder);
+        chartPane.setMinHeight(0);
+        bodySplit.getItems().addAll(chartPane, createTabs(runViewModel, extraTabs));
+        bodySplit.setOrientation(Orientation.VERTICAL);
+        Panes.setInitialDividers(bodySplit, 0.5);
+        VBox.setVgrow(bodySplit, Priority.ALWAYS);
+        var commandLine = new ReadOnlyStringWrapper("");
+        getChildren().addAll(createStatisticTiles(), createCommandLineRow(commandLine), bodySplit);
+        runViewModel
+                .stateProperty()
+                .subscribe(runState -> {
+                    showStatistics(StatisticTiles.of(runState));
+                    chart.showSamples(runViewModel.searchHistory().samples());
+                    Panes.setShown(placeholder, runState instanceof RunState.Idle);
+                    commandLine.set(
+                            runState.searchedModel().map(ConfiguredModel::commandLine).orElse(""));
+                    if (chartCollapsed && runState.isRunning()) {
                         chartCollapsed = false;
-                        Panes.setInitialDividers(body, 0.5);
+                        Panes.setInitialDividers(bodySplit, 0.5);
                     }
                 });
     }
@@ -66,58 +69,58 @@ public final class SearchView extends VBox {
     /// Gives the chart's space to the tabs, until the user drags the divider or runs a search.
     public void collapseChart() {
         chartCollapsed = true;
-        Panes.setInitialDividers(body, 0);
+        Panes.setInitialDividers(bodySplit, 0);
     }
 
     /// Takes the focus, which would otherwise go to the command field and select its text.
-    public void focus() {
+    public void takeFocus() {
         requestFocus();
     }
 
-    private static TabPane tabs(RunViewModel model, Tab... extraTabs) {
-        var tabs = new TabPane(new Tab("Coverage", new CoverageView(model)));
-        tabs.getTabs().addAll(extraTabs);
-        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        tabs.getStyleClass().addAll("state-tabs", "search-tabs");
-        return tabs;
+    private static TabPane createTabs(RunViewModel runViewModel, Tab... extraTabs) {
+        var tabPane = new TabPane(new Tab("Coverage", new CoverageView(runViewModel)));
+        tabPane.getTabs().addAll(extraTabs);
+        tabPane.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabPane.getStyleClass().addAll("state-tabs", "search-tabs");
+        return tabPane;
     }
 
-    private static HBox commandLine(ReadOnlyStringWrapper command) {
-        var field =
-                CopyField.line(
-                        command, "Runs the same check in a terminal, from the project folder.");
-        HBox.setHgrow(field, Priority.ALWAYS);
-        var line = new HBox(10, Panes.heading("Equivalent command"), field);
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().add("command-line");
-        command.subscribe(text -> Panes.show(line, !text.isEmpty()));
-        return line;
+    private static HBox createCommandLineRow(ReadOnlyStringWrapper commandLine) {
+        var commandField =
+                CopyableTextField.singleLine(
+                        commandLine, "Runs the same check in a terminal, from the project folder.");
+        HBox.setHgrow(commandField, Priority.ALWAYS);
+        var row = new HBox(10, Panes.headingLabel("Equivalent command"), commandField);
+        row.setAlignment(Pos.CENTER_LEFT);
+        row.getStyleClass().add("command-line");
+        commandLine.subscribe(text -> Panes.setShown(row, !text.isEmpty()));
+        return row;
     }
 
-    private HBox tiles() {
-        var tiles = new HBox();
-        tiles.getStyleClass().add("tiles");
+    private HBox createStatisticTiles() {
+        var tileRow = new HBox();
+        tileRow.getStyleClass().add("tiles");
         for (var statistic : StatisticTiles.of(new RunState.Idle())) {
-            var name = new Label(statistic.name());
-            name.getStyleClass().add("tile-name");
-            var value = new Label(statistic.value());
-            value.getStyleClass().add("tile-value");
-            value.setMinWidth(USE_PREF_SIZE);
-            values.add(value);
-            var tile = new VBox(2, name, value);
+            var nameLabel = new Label(statistic.name());
+            nameLabel.getStyleClass().add("tile-name");
+            var valueLabel = new Label(statistic.formattedValue());
+            valueLabel.getStyleClass().add("tile-value");
+            valueLabel.setMinWidth(USE_PREF_SIZE);
+            statisticValueLabels.add(valueLabel);
+            var tile = new VBox(2, nameLabel, valueLabel);
             tile.getStyleClass().add("tile");
             tile.setPrefWidth(0);
             HBox.setHgrow(tile, Priority.ALWAYS);
-            name.setTooltip(Buttons.tooltip(statistic.tooltip()));
-            value.setTooltip(Buttons.tooltip(statistic.tooltip()));
-            tiles.getChildren().add(tile);
+            nameLabel.setTooltip(Buttons.createTooltip(statistic.tooltip()));
+            valueLabel.setTooltip(Buttons.createTooltip(statistic.tooltip()));
+            tileRow.getChildren().add(tile);
         }
-        return tiles;
+        return tileRow;
     }
 
-    private void show(List<Statistic> statistics) {
+    private void showStatistics(List<Statistic> statistics) {
         for (int i = 0; i < statistics.size(); i++) {
-            values.get(i).setText(statistics.get(i).value());
+            statisticValueLabels.get(i).setText(statistics.get(i).formattedValue());
         }
     }
 }

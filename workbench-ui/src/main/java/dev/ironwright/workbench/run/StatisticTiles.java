@@ -2,7 +2,7 @@ package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,57 +11,73 @@ import java.util.Optional;
 public final class StatisticTiles {
 
     /// A formatted statistic with its label and tooltip.
-    public record Statistic(String name, String value, String tooltip) {}
+    public record Statistic(String name, String formattedValue, String tooltip) {}
 
     private StatisticTiles() {}
 
     /// Returns the statistics, with dashes until the first progress report.
-    public static List<Statistic> of(RunState state) {
-        return switch (state) {
-            case RunState.Running(_, _, var latest) ->
-                    statistics(
-                            latest.map(Progress.Snapshot::census),
-                            latest.map(Progress.Snapshot::memory));
-            case RunState.Finished(_, var report, var latest) ->
-                    statistics(Optional.of(report.census()), latest.map(Progress.Snapshot::memory));
+    public static List<Statistic> of(RunState runState) {
+        return switch (runState) {
+            case RunState.Running(_, _, var latestProgress) ->
+                    formatStatistics(
+                            latestProgress.map(Progress.Snapshot::census),
+                            latestProgress.map(Progress.Snapshot::memory));
+            case RunState.Finished(_, var report, var latestProgress) ->
+                    formatStatistics(
+                            Optional.of(report.census()),
+                            latestProgress.map(Progress.Snapshot::memory));
             case RunState.Idle _, RunState.Crashed _ ->
-                    statistics(Optional.empty(), Optional.empty());
+                    formatStatistics(Optional.empty(), Optional.empty());
         };
     }
 
-    private static List<Statistic> statistics(Optional<Census> census, Optional<Long> memory) {
-        var explicitSearchStatistics = census.filter(c -> c.symbolic().isEmpty());
+    private static List<Statistic> formatStatistics(
+            Optional<Census> searchStatistics, Optional<Long> heapBytes) {
+        var explicitSearchStatistics =
+                searchStatistics.filter(statistics -> statistics.symbolic().isEmpty());
         return List.of(
                 new Statistic(
                         "Distinct states",
-                        census.map(c -> Words.count(c.states())).orElse("–"),
+                        searchStatistics
+                                .map(statistics -> TextFormat.formatCount(statistics.states()))
+                                .orElse("–"),
                         "Distinct states found so far, including initial states."),
                 new Statistic(
                         "Generated",
-                        explicitSearchStatistics.map(c -> Words.count(c.generated())).orElse("–"),
+                        explicitSearchStatistics
+                                .map(statistics -> TextFormat.formatCount(statistics.generated()))
+                                .orElse("–"),
                         "Initial states and every enabled step, whether or not it led to a new"
                                 + " state."),
                 new Statistic(
                         "Queue",
-                        explicitSearchStatistics.map(c -> Words.count(c.queued())).orElse("–"),
+                        explicitSearchStatistics
+                                .map(statistics -> TextFormat.formatCount(statistics.queued()))
+                                .orElse("–"),
                         "States that have been found but not yet expanded."),
                 new Statistic(
                         "Depth",
-                        census.filter(Census::hasDepth)
-                                .map(c -> Words.count(c.depth()))
+                        searchStatistics
+                                .filter(Census::hasDepth)
+                                .map(statistics -> TextFormat.formatCount(statistics.depth()))
                                 .orElse("–"),
                         "Search depth. Initial states have depth 1."),
                 new Statistic(
                         "Rate",
-                        explicitSearchStatistics.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
+                        explicitSearchStatistics
+                                .map(statistics ->
+                                        TextFormat.formatCompact(statistics.rate()) + "/s")
+                                .orElse("–"),
                         "Generated states per second, over the whole run."),
                 new Statistic(
                         "Memory",
-                        memory.map(Words::memory).orElse("–"),
+                        heapBytes.map(TextFormat::formatMemory).orElse("–"),
                         "Heap in use while the search runs."),
                 new Statistic(
                         "Time",
-                        census.map(c -> Words.duration(c.elapsed())).orElse("–"),
+                        searchStatistics
+                                .map(statistics -> TextFormat.formatDuration(statistics.elapsed()))
+                                .orElse("–"),
                         "Time elapsed since the search started."));
     }
 }

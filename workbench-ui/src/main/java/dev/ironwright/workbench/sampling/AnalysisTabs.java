@@ -3,7 +3,7 @@ package dev.ironwright.workbench.sampling;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.StringProperty;
@@ -26,114 +26,134 @@ public final class AnalysisTabs {
     private AnalysisTabs() {}
 
     /// Creates the tab for size estimation.
-    public static Tab estimation(
-            AnalysisViewModel model, Command estimate, Consumer<DisplayedTrace> openTrace) {
+    public static Tab createEstimationTab(
+            AnalysisViewModel viewModel,
+            Command estimateCommand,
+            Consumer<DisplayedTrace> onOpenTrace) {
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.BAR_CHART_2,
                         "How many states are there?",
                         "Searches for ten seconds, or for Max time if set, then"
                                 + " estimates the size of the state space and its main causes.");
-        var header = new HBox(8, button(estimate, "estimate-size"));
-        return tab("Size", new AnalysisView(model, header, placeholder, openTrace), model);
+        var header = new HBox(8, createButton(estimateCommand, "estimate-size"));
+        return createTab(
+                "Size", new AnalysisView(viewModel, header, placeholder, onOpenTrace), viewModel);
     }
 
     /// Creates the tab for random simulation.
-    public static Tab simulation(
-            AnalysisViewModel model,
-            WalkFormViewModel form,
-            Command simulate,
-            Consumer<DisplayedTrace> openTrace) {
+    public static Tab createSimulationTab(
+            AnalysisViewModel viewModel,
+            SimulationFormViewModel simulationForm,
+            Command simulateCommand,
+            Consumer<DisplayedTrace> onOpenTrace) {
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.SHUFFLE,
                         "No simulation yet",
                         "Random simulation works for models of any size, but can miss"
                                 + " rare bugs.");
-        var guided = new CheckBox("Guided");
-        guided.setId("walk-guided");
-        guided.setTooltip(
-                Buttons.tooltip(
+        var guidedCheckBox = new CheckBox("Guided");
+        guidedCheckBox.setId("walk-guided");
+        guidedCheckBox.setTooltip(
+                Buttons.createTooltip(
                         "Steers every second walk toward rarely taken steps. When"
                                 + " off, steps are chosen uniformly."));
-        guided.selectedProperty().bindBidirectional(form.guidedProperty());
+        guidedCheckBox
+                .selectedProperty()
+                .bindBidirectional(simulationForm.prefersRareStepsProperty());
         var header = new HBox(8);
-        header.getChildren().add(button(simulate, "walk-at-random"));
-        addNumberField(header, "Walks", form.walksProperty(), "", "walk-count");
-        addNumberField(header, "Max depth", form.depthProperty(), "", "walk-depth");
-        addNumberField(header, "Seed", form.seedProperty(), "random", "walk-seed");
-        header.getChildren().add(guided);
-        return tab("Simulation", new AnalysisView(model, header, placeholder, openTrace), model);
+        header.getChildren().add(createButton(simulateCommand, "walk-at-random"));
+        addNumberField(header, "Walks", simulationForm.walkCountTextProperty(), "", "walk-count");
+        addNumberField(
+                header, "Max depth", simulationForm.maxDepthTextProperty(), "", "walk-depth");
+        addNumberField(header, "Seed", simulationForm.seedTextProperty(), "random", "walk-seed");
+        header.getChildren().add(guidedCheckBox);
+        return createTab(
+                "Simulation",
+                new AnalysisView(viewModel, header, placeholder, onOpenTrace),
+                viewModel);
     }
 
     /// Creates the tab for mutation testing.
     ///
-    /// @param mutate starts the run
-    /// @param showSource shows a mutated line in the editor
-    public static Tab mutation(
-            Analyses analyses, Command mutate, Consumer<Mutant.Place> showSource) {
-        var model = analyses.mutation();
-        var header = new HBox(8, button(mutate, "mutate"));
-        var body = new MutantsView(analyses, showSource);
-        return tab("Mutants", new AnalysisView(model, header, body), model);
+    /// @param mutateCommand starts the run
+    /// @param onShowSource shows a mutated line in the editor
+    public static Tab createMutationTab(
+            BackgroundAnalyses analyses,
+            Command mutateCommand,
+            Consumer<Mutant.Place> onShowSource) {
+        var viewModel = analyses.mutationTesting();
+        var header = new HBox(8, createButton(mutateCommand, "mutate"));
+        var mutantsView = new MutantsView(analyses, onShowSource);
+        return createTab("Mutants", new AnalysisView(viewModel, header, mutantsView), viewModel);
     }
 
     /// Creates the tab for code generation.
-    public static Tab generation(
-            AnalysisViewModel model, Command generate, Consumer<DisplayedTrace> openTrace) {
+    public static Tab createGenerationTab(
+            AnalysisViewModel viewModel,
+            Command generateCommand,
+            Consumer<DisplayedTrace> onOpenTrace) {
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.PACKAGE,
                         "No implementation yet",
                         "Generates a Maven project and tests it against every"
                                 + " explored transition before saving it.");
-        var header = new HBox(8, button(generate, "generate"));
-        return tab(
-                "Implementation", new AnalysisView(model, header, placeholder, openTrace), model);
+        var header = new HBox(8, createButton(generateCommand, "generate"));
+        return createTab(
+                "Implementation",
+                new AnalysisView(viewModel, header, placeholder, onOpenTrace),
+                viewModel);
     }
 
     /// Creates the tab that reduces a trace to atomic steps.
-    public static Tab reduction(
-            AnalysisViewModel model, Command reduce, Consumer<DisplayedTrace> openTrace) {
+    public static Tab createReductionTab(
+            AnalysisViewModel viewModel,
+            Command reduceCommand,
+            Consumer<DisplayedTrace> onOpenTrace) {
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.MINIMIZE_2,
                         "Are steps atomic?",
                         "Randomly interleaves the trace's sends and receives, then"
                                 + " reorders commuting events to restore atomic steps.");
-        var header = new HBox(8, button(reduce, "reduce"));
-        return tab("Atomic", new AnalysisView(model, header, placeholder, openTrace), model);
+        var header = new HBox(8, createButton(reduceCommand, "reduce"));
+        return createTab(
+                "Atomic", new AnalysisView(viewModel, header, placeholder, onOpenTrace), viewModel);
     }
 
-    private static Tab tab(String name, AnalysisView view, AnalysisViewModel model) {
-        var tab = new Tab(name, view);
-        model.isBusy()
-                .subscribe(working -> {
-                    if (working && tab.getTabPane() != null) {
+    private static Tab createTab(
+            String name, AnalysisView analysisView, AnalysisViewModel viewModel) {
+        var tab = new Tab(name, analysisView);
+        viewModel
+                .isBusy()
+                .subscribe(isBusy -> {
+                    if (isBusy && tab.getTabPane() != null) {
                         tab.getTabPane().getSelectionModel().select(tab);
                     }
                 });
         return tab;
     }
 
-    private static Button button(Command command, String id) {
-        var button = command.button();
+    private static Button createButton(Command command, String id) {
+        var button = command.createButton();
         button.setId(id);
         return button;
     }
 
     private static void addNumberField(
-            HBox header, String name, StringProperty value, String prompt, String id) {
-        var field = new TextField();
-        field.setId(id);
-        field.setPromptText(prompt);
-        field.setPrefWidth(88);
-        field.textProperty().bindBidirectional(value);
+            HBox header, String name, StringProperty valueProperty, String prompt, String id) {
+        var textField = new TextField();
+        textField.setId(id);
+        textField.setPromptText(prompt);
+        textField.setPrefWidth(88);
+        textField.textProperty().bindBidirectional(valueProperty);
         var label = new Label(name);
         label.setMinWidth(Label.USE_PREF_SIZE);
-        label.setLabelFor(field);
-        var box = new HBox(6, label, field);
-        box.setAlignment(Pos.CENTER_LEFT);
-        header.getChildren().add(box);
+        label.setLabelFor(textField);
+        var fieldBox = new HBox(6, label, textField);
+        fieldBox.setAlignment(Pos.CENTER_LEFT);
+        header.getChildren().add(fieldBox);
     }
 }

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.workbench.claims.ReportLineView;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.geometry.Pos;
@@ -25,56 +25,64 @@ public final class AnalysisView extends VBox {
     ///
     /// @param header the controls that start the analysis
     /// @param placeholder the placeholder shown until there is a report
-    /// @param openTrace shows a trace
+    /// @param onOpenTrace shows a trace
     public AnalysisView(
-            AnalysisViewModel model,
+            AnalysisViewModel viewModel,
             HBox header,
-            EmptyPane placeholder,
-            Consumer<DisplayedTrace> openTrace) {
-        this(model, header, new StackPane(reportPane(model, openTrace), placeholder));
-        model.reportProperty().subscribe(lines -> Panes.show(placeholder, lines.isEmpty()));
+            PlaceholderPane placeholder,
+            Consumer<DisplayedTrace> onOpenTrace) {
+        this(
+                viewModel,
+                header,
+                new StackPane(createReportPane(viewModel, onOpenTrace), placeholder));
+        viewModel
+                .reportLinesProperty()
+                .subscribe(reportLines -> Panes.setShown(placeholder, reportLines.isEmpty()));
     }
 
-    /// Creates a view that shows the results in `body`.
-    AnalysisView(AnalysisViewModel model, HBox header, Node body) {
+    /// Creates a view that shows the results in `resultsNode`.
+    AnalysisView(AnalysisViewModel viewModel, HBox header, Node resultsNode) {
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("tab-head");
-        VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().addAll(header, progress(model), body);
+        VBox.setVgrow(resultsNode, Priority.ALWAYS);
+        getChildren().addAll(header, createProgressRow(viewModel), resultsNode);
     }
 
     /// Returns a pane with the lines of the latest report.
-    private static ScrollPane reportPane(
-            AnalysisViewModel model, Consumer<DisplayedTrace> openTrace) {
-        var lines = new VBox();
-        lines.getStyleClass().add("told-lines");
-        var scroll = new ScrollPane(lines);
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().add("why-scroll");
-        model.reportProperty()
-                .subscribe(report -> {
-                    lines.getChildren()
+    private static ScrollPane createReportPane(
+            AnalysisViewModel viewModel, Consumer<DisplayedTrace> onOpenTrace) {
+        var linesBox = new VBox();
+        linesBox.getStyleClass().add("told-lines");
+        var scrollPane = new ScrollPane(linesBox);
+        scrollPane.setFitToWidth(true);
+        scrollPane.getStyleClass().add("why-scroll");
+        viewModel
+                .reportLinesProperty()
+                .subscribe(reportLines -> {
+                    linesBox.getChildren()
                             .setAll(
-                                    report.stream()
-                                            .map(it -> new ReportLineView(it, openTrace))
+                                    reportLines.stream()
+                                            .map(it -> new ReportLineView(it, onOpenTrace))
                                             .toList());
-                    Panes.show(scroll, !report.isEmpty());
-                    scroll.setVvalue(0);
+                    Panes.setShown(scrollPane, !reportLines.isEmpty());
+                    scrollPane.setVvalue(0);
                 });
-        return scroll;
+        return scrollPane;
     }
 
-    private static Node progress(AnalysisViewModel model) {
+    private static Node createProgressRow(AnalysisViewModel viewModel) {
         var spinner = new ProgressIndicator();
         spinner.setMaxSize(16, 16);
         var progressLabel = new Label();
-        progressLabel.textProperty().bind(model.statusProperty());
-        var cancel = Buttons.link("Cancel", model::cancel);
-        cancel.setId("cancel-sampling");
-        var line = new HBox(8, spinner, progressLabel, Panes.spacer(), cancel);
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().add("claims-progress");
-        model.statusProperty().subscribe(text -> Panes.show(line, !text.isEmpty()));
-        return line;
+        progressLabel.textProperty().bind(viewModel.progressMessageProperty());
+        var cancelLink = Buttons.linkButton("Cancel", viewModel::cancel);
+        cancelLink.setId("cancel-sampling");
+        var progressRow = new HBox(8, spinner, progressLabel, Panes.spacer(), cancelLink);
+        progressRow.setAlignment(Pos.CENTER_LEFT);
+        progressRow.getStyleClass().add("claims-progress");
+        viewModel
+                .progressMessageProperty()
+                .subscribe(statusText -> Panes.setShown(progressRow, !statusText.isEmpty()));
+        return progressRow;
     }
 }

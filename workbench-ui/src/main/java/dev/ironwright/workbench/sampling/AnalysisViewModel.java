@@ -15,65 +15,71 @@ import java.util.List;
 /// Runs one cancellable analysis in the background and holds its progress and report.
 public final class AnalysisViewModel {
 
-    private final BackgroundJob<String> job;
-    private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
-    private final BooleanBinding busy = status.isNotEmpty();
-    private final ReadOnlyObjectWrapper<List<ReportLine>> report =
+    private final BackgroundJob<String> analysisJob;
+    private final ReadOnlyStringWrapper progressMessage = new ReadOnlyStringWrapper("");
+    private final BooleanBinding isBusy = progressMessage.isNotEmpty();
+    private final ReadOnlyObjectWrapper<List<ReportLine>> reportLines =
             new ReadOnlyObjectWrapper<>(List.of());
 
     public AnalysisViewModel(Threads threads) {
-        job = new BackgroundJob<>(threads);
+        analysisJob = new BackgroundJob<>(threads);
     }
 
     /// The progress message, or an empty string if no analysis is running.
-    public ReadOnlyStringProperty statusProperty() {
-        return status.getReadOnlyProperty();
+    public ReadOnlyStringProperty progressMessageProperty() {
+        return progressMessage.getReadOnlyProperty();
     }
 
     /// True while an analysis is running.
     public BooleanBinding isBusy() {
-        return busy;
+        return isBusy;
     }
 
     /// The report of the last analysis.
-    public ReadOnlyObjectProperty<List<ReportLine>> reportProperty() {
-        return report.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<ReportLine>> reportLinesProperty() {
+        return reportLines.getReadOnlyProperty();
     }
 
     /// Starts an analysis, unless one is running.
     ///
-    /// @param initialStatus the message to show until the first progress report
-    public void start(String initialStatus, BackgroundJob.Work<String, List<ReportLine>> work) {
-        if (busy.get()) {
+    /// @param initialMessage the message to show until the first progress report
+    public void startAnalysis(
+            String initialMessage,
+            BackgroundJob.CancellableWork<String, List<ReportLine>> analysisWork) {
+        if (isBusy.get()) {
             return;
         }
-        report.set(List.of());
-        status.set(initialStatus);
-        job.start(
-                work,
-                status::set,
-                this::finish,
-                thrown -> finish(List.of(ReportLine.of(ReportLine.Style.BAD, text(thrown)))));
+        reportLines.set(List.of());
+        progressMessage.set(initialMessage);
+        analysisJob.start(
+                analysisWork,
+                progressMessage::set,
+                this::showReport,
+                failure ->
+                        showReport(
+                                List.of(
+                                        ReportLine.of(
+                                                ReportLine.Style.BAD, errorMessage(failure)))));
     }
 
     /// Asks the analysis to stop. It still delivers its partial report.
     public void cancel() {
-        job.control().stop();
+        analysisJob.stopControl().stop();
     }
 
     /// Discards the report and any running analysis.
     public void clear() {
-        job.discard();
-        status.set("");
-        report.set(List.of());
+        analysisJob.discardRun();
+        progressMessage.set("");
+        reportLines.set(List.of());
     }
 
-    private void finish(List<ReportLine> lines) {
-        report.set(lines);
-        status.set("");
+    private void showReport(List<ReportLine> lines) {
+        reportLines.set(lines);
+        progressMessage.set("");
     }
 
-    private static String text(Throwable thrown) {
-        return String.valueOf(thrown.getMessage());
+    private static String errorMessage(Throwable failure) {
+        return String.valueOf(failure.getMessage());
     }
 }

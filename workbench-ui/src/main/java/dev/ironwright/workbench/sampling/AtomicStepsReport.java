@@ -1,14 +1,14 @@
 package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.reduction.Interleaving;
 import dev.ironwright.invariants.reduction.LiptonReduction;
-import dev.ironwright.invariants.reduction.Obligation;
+import dev.ironwright.invariants.reduction.RandomIoInterleaver;
+import dev.ironwright.invariants.reduction.ReductionObligation;
 import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.ReductionText;
+import dev.ironwright.invariants.report.text.LiptonReductionText;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.claims.ReportLine.Style;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +20,9 @@ final class AtomicStepsReport {
 
     private AtomicStepsReport() {}
 
-    static List<ReportLine> of(Subject subject, Trace trace, long seed) {
-        var network = subject.instance().setup().network();
-        var unsupportedReason = Interleaving.refusal(trace, network);
+    static List<ReportLine> buildReport(ConfiguredModel configuredModel, Trace trace, long seed) {
+        var network = configuredModel.instance().setup().network();
+        var unsupportedReason = RandomIoInterleaver.unsupportedReason(trace, network);
         if (unsupportedReason.isPresent()) {
             return List.of(
                     ReportLine.of(
@@ -33,28 +33,30 @@ final class AtomicStepsReport {
                             Style.TEXT,
                             "Reduction requires hosts that communicate only by messages."));
         }
-        var log = Interleaving.of(trace, network, new SplittableRandom(seed));
-        var text = new ReductionText(AnsiStyle.NONE);
-        var violation = Obligation.breach(log);
-        if (violation.isPresent()) {
+        var interleavedEvents =
+                RandomIoInterleaver.interleave(trace, network, new SplittableRandom(seed));
+        var formatter = new LiptonReductionText(AnsiStyle.NONE);
+        var obligationViolation = ReductionObligation.findViolation(interleavedEvents);
+        if (obligationViolation.isPresent()) {
             return toReportLines(
                     ReportLine.of(Style.BAD, "The trace is not reducible"),
-                    text.lines(violation.get()));
+                    formatter.formatLines(obligationViolation.get()));
         }
-        var reduction = LiptonReduction.of(log);
+        var reduction = LiptonReduction.reduce(interleavedEvents);
         return toReportLines(
-                ReportLine.of(Style.GOOD, text.sentence(log, reduction)),
-                text.lines(log, reduction));
+                ReportLine.of(Style.GOOD, formatter.summarySentence(interleavedEvents, reduction)),
+                formatter.formatLines(interleavedEvents, reduction));
     }
 
-    private static List<ReportLine> toReportLines(ReportLine first, List<String> text) {
-        var lines = new ArrayList<ReportLine>();
-        lines.add(first);
-        for (var line : text) {
+    private static List<ReportLine> toReportLines(ReportLine headline, List<String> textLines) {
+        var reportLines = new ArrayList<ReportLine>();
+        reportLines.add(headline);
+        for (var line : textLines) {
             if (!line.isBlank()) {
-                lines.add(ReportLine.of(line.startsWith(" ") ? Style.CODE : Style.HEADING, line));
+                reportLines.add(
+                        ReportLine.of(line.startsWith(" ") ? Style.CODE : Style.HEADING, line));
             }
         }
-        return lines;
+        return reportLines;
     }
 }

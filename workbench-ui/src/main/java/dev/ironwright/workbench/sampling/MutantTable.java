@@ -3,7 +3,7 @@ package dev.ironwright.workbench.sampling;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /// A sortable table of tested mutants. Initially, the survivors come first.
-final class MutantTable extends TableView<Trial> {
+final class MutantTable extends TableView<MutantTrial> {
 
     /// A mutant's result, ordered by how much attention it needs.
-    private enum Result {
+    private enum MutantVerdict {
         SURVIVED("survived", Feather.X_CIRCLE, "icon-bad"),
         UNDECIDED("undecided", Feather.ALERT_TRIANGLE, "icon-caution"),
         KILLED("killed", Feather.CHECK_CIRCLE, "icon-good"),
@@ -35,73 +35,83 @@ final class MutantTable extends TableView<Trial> {
         private final Feather icon;
         private final String styleClass;
 
-        Result(String label, Feather icon, String styleClass) {
+        MutantVerdict(String label, Feather icon, String styleClass) {
             this.label = label;
             this.icon = icon;
             this.styleClass = styleClass;
         }
 
-        static Result of(Trial trial) {
-            return switch (trial.fate()) {
+        static MutantVerdict of(MutantTrial mutantResult) {
+            return switch (mutantResult.outcome()) {
                 case MutantOutcome.Survived _ -> SURVIVED;
-                case MutantOutcome.Stopped _ -> UNDECIDED;
-                case MutantOutcome.Same _ -> EQUIVALENT;
+                case MutantOutcome.StoppedAtLimit _ -> UNDECIDED;
+                case MutantOutcome.Equivalent _ -> EQUIVALENT;
                 case MutantOutcome.Uncompilable _ -> INVALID;
-                case MutantOutcome.ByClaim _,
-                        MutantOutcome.ByGoal _,
-                        MutantOutcome.ByDeadlock _,
-                        MutantOutcome.ByMistake _ ->
+                case MutantOutcome.KilledByClaim _,
+                        MutantOutcome.KilledByGoal _,
+                        MutantOutcome.KilledByDeadlock _,
+                        MutantOutcome.KilledByError _ ->
                         KILLED;
             };
         }
     }
 
-    MutantTable(ObservableList<Trial> trials) {
+    MutantTable(ObservableList<MutantTrial> mutantResults) {
         setId("mutants");
         getStyleClass().addAll(Styles.DENSE, "claims-table");
         setAccessibleText("Mutants");
         setPlaceholder(new Label("No mutants tested"));
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
-        var number = column("#", 46, trial -> trial.mutant().id());
-        number.setMinWidth(46);
-        number.setMaxWidth(60);
-        var result = column("Result", 108, Result::of);
-        result.setMinWidth(108);
-        result.setMaxWidth(120);
-        result.setCellFactory(_ -> new ResultCell());
+        var numberColumn = createColumn("#", 46, mutantResult -> mutantResult.mutant().id());
+        numberColumn.setMinWidth(46);
+        numberColumn.setMaxWidth(60);
+        var verdictColumn = createColumn("Result", 108, MutantVerdict::of);
+        verdictColumn.setMinWidth(108);
+        verdictColumn.setMaxWidth(120);
+        verdictColumn.setCellFactory(_ -> new VerdictCell());
         getColumns()
                 .setAll(
                         List.of(
-                                number,
-                                result,
-                                column("Method", 170, trial -> trial.mutant().where()),
-                                column("Mutation", 210, trial -> trial.mutant().what()),
-                                column(
+                                numberColumn,
+                                verdictColumn,
+                                createColumn(
+                                        "Method",
+                                        170,
+                                        mutantResult -> mutantResult.mutant().where()),
+                                createColumn(
+                                        "Mutation",
+                                        210,
+                                        mutantResult -> mutantResult.mutant().what()),
+                                createColumn(
                                         "Killed by",
                                         180,
-                                        trial -> String.join(", ", trial.fate().killers()))));
-        var sorted = new SortedList<>(trials);
-        sorted.comparatorProperty().bind(comparatorProperty());
-        setItems(sorted);
-        getSortOrder().setAll(List.of(result, number));
+                                        mutantResult ->
+                                                String.join(
+                                                        ", ",
+                                                        mutantResult.outcome().killerNames()))));
+        var sortedResults = new SortedList<>(mutantResults);
+        sortedResults.comparatorProperty().bind(comparatorProperty());
+        setItems(sortedResults);
+        getSortOrder().setAll(List.of(verdictColumn, numberColumn));
     }
 
-    private static <T> TableColumn<Trial, T> column(
-            String title, double width, Function<Trial, T> value) {
-        var column = new TableColumn<Trial, T>(title);
-        column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(value.apply(row.getValue())));
+    private static <T> TableColumn<MutantTrial, T> createColumn(
+            String title, double width, Function<MutantTrial, T> cellValue) {
+        var column = new TableColumn<MutantTrial, T>(title);
+        column.setCellValueFactory(
+                row -> new ReadOnlyObjectWrapper<>(cellValue.apply(row.getValue())));
         column.setPrefWidth(width);
         column.setReorderable(false);
         return column;
     }
 
-    private static final class ResultCell extends TableCell<Trial, Result> {
+    private static final class VerdictCell extends TableCell<MutantTrial, MutantVerdict> {
 
         @Override
-        protected void updateItem(@Nullable Result result, boolean empty) {
-            super.updateItem(result, empty);
-            setText(result == null ? null : result.label);
-            setGraphic(result == null ? null : Icons.of(result.icon, result.styleClass));
+        protected void updateItem(@Nullable MutantVerdict verdict, boolean isEmpty) {
+            super.updateItem(verdict, isEmpty);
+            setText(verdict == null ? null : verdict.label);
+            setGraphic(verdict == null ? null : Icons.of(verdict.icon, verdict.styleClass));
         }
     }
 }

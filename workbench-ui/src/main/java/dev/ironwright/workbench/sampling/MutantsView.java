@@ -2,15 +2,15 @@ package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.claims.ReportLineView;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.controls.PlaceholderPane;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
@@ -26,76 +26,85 @@ import java.util.function.Consumer;
 /// Shows a table of mutants as they are tested, next to the selected mutant's diff and the score.
 final class MutantsView extends StackPane {
 
-    private final VBox details = new VBox();
-    private final Consumer<Mutant.Place> showSource;
+    private final VBox detailsBox = new VBox();
+    private final Consumer<Mutant.Place> onShowSource;
 
-    MutantsView(Analyses analyses, Consumer<Mutant.Place> showSource) {
-        this.showSource = showSource;
-        var table = new MutantTable(analyses.trials());
-        var summary = new VBox();
-        details.setId("mutant-details");
-        details.getStyleClass().addAll("told-lines", "mutant-details");
-        summary.getStyleClass().add("told-lines");
-        var side = new ScrollPane(new VBox(details, summary));
-        side.setFitToWidth(true);
-        var split = new SplitPane(side);
+    MutantsView(BackgroundAnalyses analyses, Consumer<Mutant.Place> onShowSource) {
+        this.onShowSource = onShowSource;
+        var table = new MutantTable(analyses.mutantResults());
+        var summaryBox = new VBox();
+        detailsBox.setId("mutant-details");
+        detailsBox.getStyleClass().addAll("told-lines", "mutant-details");
+        summaryBox.getStyleClass().add("told-lines");
+        var sidePane = new ScrollPane(new VBox(detailsBox, summaryBox));
+        sidePane.setFitToWidth(true);
+        var splitPane = new SplitPane(sidePane);
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.SCISSORS,
                         "Would the claims detect a bug?",
                         "Mutation testing makes one small change to the model at a"
                                 + " time and reports which claims detect it.");
-        getChildren().addAll(split, placeholder);
-        var report = analyses.mutation().reportProperty();
-        Runnable update =
+        getChildren().addAll(splitPane, placeholder);
+        var reportLinesProperty = analyses.mutationTesting().reportLinesProperty();
+        Runnable updateLayout =
                 () -> {
                     // A model that fails its own check has a report, but no mutants.
-                    if (analyses.trials().isEmpty()) {
-                        split.getItems().remove(table);
-                    } else if (!split.getItems().contains(table)) {
-                        split.getItems().addFirst(table);
-                        split.setDividerPositions(0.7);
+                    if (analyses.mutantResults().isEmpty()) {
+                        splitPane.getItems().remove(table);
+                    } else if (!splitPane.getItems().contains(table)) {
+                        splitPane.getItems().addFirst(table);
+                        splitPane.setDividerPositions(0.7);
                     }
-                    Panes.show(placeholder, analyses.trials().isEmpty() && report.get().isEmpty());
+                    Panes.setShown(
+                            placeholder,
+                            analyses.mutantResults().isEmpty()
+                                    && reportLinesProperty.get().isEmpty());
                 };
-        analyses.trials().emptyProperty().subscribe(_ -> update.run());
-        report.subscribe(lines -> {
-            summary.getChildren().setAll(lines.stream().map(MutantsView::reportLineView).toList());
-            update.run();
+        analyses.mutantResults().emptyProperty().subscribe(_ -> updateLayout.run());
+        reportLinesProperty.subscribe(reportLines -> {
+            summaryBox
+                    .getChildren()
+                    .setAll(reportLines.stream().map(MutantsView::reportLineView).toList());
+            updateLayout.run();
         });
         table.getSelectionModel()
                 .selectedItemProperty()
-                .subscribe(trial -> {
-                    describe(trial);
-                    side.setVvalue(0);
+                .subscribe(mutantResult -> {
+                    showMutantDetails(mutantResult);
+                    sidePane.setVvalue(0);
                 });
     }
 
-    private void describe(@Nullable Trial trial) {
-        Panes.show(details, trial != null);
-        if (trial == null) {
+    private void showMutantDetails(@Nullable MutantTrial mutantResult) {
+        Panes.setShown(detailsBox, mutantResult != null);
+        if (mutantResult == null) {
             return;
         }
-        var mutant = trial.mutant();
-        var location = Subject.shortName(mutant.place().toString());
-        var link = Buttons.link(location, () -> showSource.accept(mutant.place()));
-        link.setId("mutant-source");
-        link.setMnemonicParsing(false);
-        Buttons.setHelp(link, "Show in the source");
-        details.getChildren()
+        var mutant = mutantResult.mutant();
+        var sourceLocation = ConfiguredModel.shortName(mutant.place().toString());
+        var sourceLink =
+                Buttons.linkButton(sourceLocation, () -> onShowSource.accept(mutant.place()));
+        sourceLink.setId("mutant-source");
+        sourceLink.setMnemonicParsing(false);
+        Buttons.setHelpText(sourceLink, "Show in the source");
+        detailsBox
+                .getChildren()
                 .setAll(
-                        line(Style.HEADING, "#%d %s".formatted(mutant.id(), mutant.where())),
-                        line(
+                        styledLine(Style.HEADING, "#%d %s".formatted(mutant.id(), mutant.where())),
+                        styledLine(
                                 Style.TEXT,
-                                mutant.what() + ": " + MutationDocument.outcome(trial.fate())),
-                        line(Style.CODE, String.join("\n", mutant.diff())),
-                        link);
-        if (trial.fate() instanceof MutantOutcome.Uncompilable(var error)) {
-            details.getChildren().add(line(Style.QUIET, error));
+                                mutant.what()
+                                        + ": "
+                                        + MutationDocument.describeOutcome(mutantResult.outcome())),
+                        styledLine(Style.CODE, String.join("\n", mutant.diff())),
+                        sourceLink);
+        if (mutantResult.outcome() instanceof MutantOutcome.Uncompilable(var compileError)) {
+            detailsBox.getChildren().add(styledLine(Style.QUIET, compileError));
         }
     }
 
-    private static Node line(Style style, String text) {
+    private static Node styledLine(Style style, String text) {
         return reportLineView(ReportLine.of(style, text));
     }
 

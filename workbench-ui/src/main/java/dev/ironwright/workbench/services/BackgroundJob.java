@@ -17,41 +17,48 @@ import java.util.function.Consumer;
 public final class BackgroundJob<P> {
 
     private final Threads threads;
-    private Run<P> latestRun;
+    private JobRun<P> latestRun;
 
     /// A cancellable computation with progress reports of type `P` and a result of type `R`.
     @FunctionalInterface
-    public interface Work<P, R> {
-        /// Runs until it has a result or `control` stops it.
-        R run(Control control, Consumer<P> progress) throws Exception;
+    public interface CancellableWork<P, R> {
+        /// Runs until it has a result or `stopControl` stops it.
+        R run(Control stopControl, Consumer<P> onProgress) throws Exception;
     }
 
     public BackgroundJob(Threads threads) {
         this.threads = threads;
-        latestRun = new Run<>(_ -> {});
+        latestRun = new JobRun<>(_ -> {});
     }
 
     /// Returns a search listener that forwards only progress snapshots.
-    public static Progress.Listener snapshots(Consumer<? super Progress.Snapshot> progress) {
+    public static Progress.Listener snapshotListener(
+            Consumer<? super Progress.Snapshot> onProgress) {
         return event -> {
             if (event instanceof Progress.Snapshot snapshot) {
-                progress.accept(snapshot);
+                onProgress.accept(snapshot);
             }
         };
     }
 
     /// Starts a run. An earlier run becomes stale, but is not stopped.
     ///
-    /// @param progress receives the latest report; intermediate reports may be skipped
+    /// @param onProgress receives the latest report; intermediate reports may be skipped
     /// @param onDone receives the result, after the last report
     public <R> void start(
-            Work<P, R> work,
-            Consumer<P> progress,
+            CancellableWork<P, R> work,
+            Consumer<P> onProgress,
             Consumer<? super R> onDone,
             Consumer<Throwable> onFailure) {
-        var run = new Run<>(progress);
+        var run = new JobRun<>(onProgress);
         latestRun = run;
-        add(() -> work.run(run.control, report -> queueProgress(run, report)), onDone, onFailure);
+        addTask(
+                () ->
+                        work.run(
+                                run.stopControl,
+                                progressReport -> queueProgress(run, progressReport)),
+                onDone,
+                onFailure);
     }
 
     /// Starts a run that reports no progress. Earlier runs become stale.
@@ -60,69 +67,69 @@ public final class BackgroundJob<P> {
         start((_, _) -> task.run(), _ -> {}, onDone, onFailure);
     }
 
-    /// Starts a run that reports no progress and sends failures to [Threads#failed].
+    /// Starts a run that reports no progress and sends failures to [Threads#failureHandler].
     public <R> void start(Threads.Task<R> task, Consumer<? super R> onDone) {
-        start(task, onDone, threads.failed());
+        start(task, onDone, threads.failureHandler());
     }
 
     /// Adds a task to the latest run, so that both become stale together.
-    public <R> void add(
+    public <R> void addTask(
             Threads.Task<R> task, Consumer<? super R> onDone, Consumer<Throwable> onFailure) {
         var run = latestRun;
         threads.submit(
                 task,
                 result -> finishIfCurrent(run, () -> onDone.accept(result)),
-                thrown -> finishIfCurrent(run, () -> onFailure.accept(thrown)));
+                failure -> finishIfCurrent(run, () -> onFailure.accept(failure)));
     }
 
     /// Returns a test of whether the latest run is still current, for tasks whose side effects
     /// must be recorded even when they are stale.
-    public BooleanSupplier stillCurrent() {
+    public BooleanSupplier isRunStillCurrent() {
         var run = latestRun;
         return () -> run == latestRun;
     }
 
     /// Returns the latest run's control. A stopped run still delivers its partial result.
-    public Control control() {
-        return latestRun.control;
+    public Control stopControl() {
+        return latestRun.stopControl;
     }
 
     /// Stops the latest run and ignores its result.
-    public void discard() {
-        latestRun.control.stop();
-        latestRun = new Run<>(_ -> {});
+    public void discardRun() {
+        latestRun.stopControl.stop();
+        latestRun = new JobRun<>(_ -> {});
     }
 
     /// Posts a progress report from the worker thread to the JavaFX thread. At most one report
     /// is queued, to avoid flooding that thread.
-    private void queueProgress(Run<P> run, P report) {
-        if (run.pendingReport.getAndSet(report) == null) {
-            threads.fx().execute(() -> deliverProgress(run));
+    private void queueProgress(JobRun<P> run, P progressReport) {
+        if (run.pendingProgress.getAndSet(progressReport) == null) {
+            threads.fxExecutor().execute(() -> deliverProgress(run));
         }
     }
 
-    private void deliverProgress(Run<P> run) {
-        var report = run.pendingReport.getAndSet(null);
-        if (report != null && run == latestRun) {
-            run.progress.accept(report);
+    private void deliverProgress(JobRun<P> run) {
+        var progressReport = run.pendingProgress.getAndSet(null);
+        if (progressReport != null && run == latestRun) {
+            run.onProgress.accept(progressReport);
         }
     }
 
-    private void finishIfCurrent(Run<P> run, Runnable callback) {
+    private void finishIfCurrent(JobRun<P> run, Runnable callback) {
         if (run == latestRun) {
             deliverProgress(run);
             callback.run();
         }
     }
 
-    private static final class Run<P> {
+    private static final class JobRun<P> {
 
-        private final Control control = new Control();
-        private final AtomicReference<@Nullable P> pendingReport = new AtomicReference<>();
-        private final Consumer<P> progress;
+        private final Control stopControl = new Control();
+        private final AtomicReference<@Nullable P> pendingProgress = new AtomicReference<>();
+        private final Consumer<P> onProgress;
 
-        Run(Consumer<P> progress) {
-            this.progress = progress;
+        JobRun(Consumer<P> onProgress) {
+            this.onProgress = onProgress;
         }
     }
 }

@@ -16,19 +16,19 @@ public final class FileSettings implements Settings {
 
     private final Path file;
     private final Consumer<String> onError;
-    private final Properties values = new Properties();
+    private final Properties properties = new Properties();
     private boolean errorReported;
 
     public FileSettings(Path file, Consumer<String> onError) {
         this.file = file;
         this.onError = onError;
-        read();
+        readFile();
     }
 
-    private void read() {
+    private void readFile() {
         if (Files.exists(file)) {
             try (var reader = Files.newBufferedReader(file)) {
-                values.load(reader);
+                properties.load(reader);
             } catch (IOException | IllegalArgumentException e) {
                 reportOnce("read", e);
             }
@@ -36,59 +36,63 @@ public final class FileSettings implements Settings {
     }
 
     /// Returns `ironwright/window.properties` in the platform's configuration folder.
-    public static Path defaultLocation(Map<String, String> environment, Path home, String system) {
-        var folder =
-                switch (system) {
-                    case String s when s.startsWith("Windows") ->
-                            folder(environment, "APPDATA").orElse(home.resolve("AppData/Roaming"));
-                    case String s when s.startsWith("Mac") ->
-                            home.resolve("Library/Application Support");
+    public static Path defaultLocation(
+            Map<String, String> environment, Path homeFolder, String osName) {
+        var configFolder =
+                switch (osName) {
+                    case String name when name.startsWith("Windows") ->
+                            folderFromEnvironment(environment, "APPDATA")
+                                    .orElse(homeFolder.resolve("AppData/Roaming"));
+                    case String name when name.startsWith("Mac") ->
+                            homeFolder.resolve("Library/Application Support");
                     default ->
-                            folder(environment, "XDG_CONFIG_HOME").orElse(home.resolve(".config"));
+                            folderFromEnvironment(environment, "XDG_CONFIG_HOME")
+                                    .orElse(homeFolder.resolve(".config"));
                 };
-        return folder.resolve("ironwright").resolve("window.properties");
+        return configFolder.resolve("ironwright").resolve("window.properties");
     }
 
-    private static Optional<Path> folder(Map<String, String> environment, String variable) {
-        return Optional.ofNullable(environment.get(variable))
+    private static Optional<Path> folderFromEnvironment(
+            Map<String, String> environment, String variableName) {
+        return Optional.ofNullable(environment.get(variableName))
                 .filter(value -> !value.isBlank())
                 .map(Path::of);
     }
 
     @Override
     public Optional<String> get(String key) {
-        return Optional.ofNullable(values.getProperty(key));
+        return Optional.ofNullable(properties.getProperty(key));
     }
 
     @Override
     public void put(String key, String value) {
-        if (value.equals(values.getProperty(key))) {
+        if (value.equals(properties.getProperty(key))) {
             return;
         }
         // Another window may have changed the file.
-        read();
-        values.setProperty(key, value);
+        readFile();
+        properties.setProperty(key, value);
         try {
-            var text = new StringWriter();
-            values.store(text, "Ironwright window settings");
-            SafeFileWriter.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+            var propertiesText = new StringWriter();
+            properties.store(propertiesText, "Ironwright window settings");
+            SafeFileWriter.write(file, propertiesText.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             reportOnce("written", e);
         }
     }
 
     @Override
-    public Optional<Path> folder() {
+    public Optional<Path> settingsFolder() {
         return Optional.ofNullable(file.toAbsolutePath().getParent());
     }
 
-    private void reportOnce(String verb, Exception cause) {
+    private void reportOnce(String failedOperation, Exception cause) {
         if (!errorReported) {
             errorReported = true;
             onError.accept(
                     ("The settings file cannot be %s: %s (%s). Check the file and its"
                                     + " permissions.")
-                            .formatted(verb, file, cause.getMessage()));
+                            .formatted(failedOperation, file, cause.getMessage()));
         }
     }
 }

@@ -18,7 +18,7 @@ public record LibraryEntry(
     public record VariantInfo(String name, String description, boolean isBug) {}
 
     /// A bundled scenario with its command-line name, title and source text.
-    public record BundledScenario(String name, String title, String text) {}
+    public record BundledScenario(String name, String title, String sourceText) {}
 
     public LibraryEntry {
         variants = List.copyOf(variants);
@@ -30,21 +30,21 @@ public record LibraryEntry(
         this(name, summary, variants, List.of());
     }
 
-    static LibraryEntry of(Library.Entry entry) {
+    static LibraryEntry of(Library.Entry libraryEntry) {
         return new LibraryEntry(
-                entry.name(),
-                entry.summary(),
-                entry.variants().stream().map(LibraryEntry::variantInfo).toList(),
-                entry.scenarios().stream()
-                        .map(file -> bundledScenario(entry.name(), file))
+                libraryEntry.name(),
+                libraryEntry.summary(),
+                libraryEntry.variants().stream().map(LibraryEntry::variantInfo).toList(),
+                libraryEntry.scenarios().stream()
+                        .map(file -> bundledScenario(libraryEntry.name(), file))
                         .toList());
     }
 
     /// Creates the entry for a scenario file, using its first line as the title.
-    private static BundledScenario bundledScenario(String protocol, SourceFile file) {
+    private static BundledScenario bundledScenario(String protocolName, SourceFile file) {
         var name = file.name().replaceFirst("^.*/", "").replaceFirst("\\.scenario$", "");
         var title = file.text().strip().lines().findFirst().orElse(name);
-        return new BundledScenario(protocol + "/" + name, title, file.text());
+        return new BundledScenario(protocolName + "/" + name, title, file.text());
     }
 
     private static VariantInfo variantInfo(Variant variant) {

@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Loads models with the window's `--class-path`. Without that option, it uses the class path
 /// recorded in the trace file being opened.
-final class ModelOpener implements Services.Opener {
+final class ModelOpener implements BackendServices.ModelLoader {
 
     private final List<Path> classPath;
-    private final Map<String, List<Path>> fromTraces = new ConcurrentHashMap<>();
+    private final Map<String, List<Path>> traceClassPathsByModel = new ConcurrentHashMap<>();
 
     ModelOpener(List<Path> classPath) {
         this.classPath = List.copyOf(classPath);
@@ -21,13 +21,14 @@ final class ModelOpener implements Services.Opener {
 
     @Override
     public Loaded open(String modelNameOrPath) {
-        return Loader.load(modelNameOrPath, fromTraces.getOrDefault(modelNameOrPath, classPath));
+        return Loader.load(
+                modelNameOrPath, traceClassPathsByModel.getOrDefault(modelNameOrPath, classPath));
     }
 
     @Override
-    public Loaded open(String modelNameOrPath, List<Path> libraries) {
-        if (classPath.isEmpty() && !libraries.isEmpty()) {
-            fromTraces.put(modelNameOrPath, libraries);
+    public Loaded open(String modelNameOrPath, List<Path> libraryPaths) {
+        if (classPath.isEmpty() && !libraryPaths.isEmpty()) {
+            traceClassPathsByModel.put(modelNameOrPath, libraryPaths);
         }
         return open(modelNameOrPath);
     }

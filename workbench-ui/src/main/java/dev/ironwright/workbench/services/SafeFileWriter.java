@@ -30,18 +30,18 @@ public final class SafeFileWriter {
             Files.write(realPath, bytes);
             return;
         }
-        var temporary = Files.createTempFile(folder, "." + realPath.getFileName(), ".tmp");
+        var tempFile = Files.createTempFile(folder, "." + realPath.getFileName(), ".tmp");
         try {
             // The copy has the permissions of the file that it will replace.
             Files.copy(
                     realPath,
-                    temporary,
+                    tempFile,
                     StandardCopyOption.REPLACE_EXISTING,
                     StandardCopyOption.COPY_ATTRIBUTES);
-            Files.write(temporary, bytes);
-            Files.move(temporary, realPath, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(tempFile, bytes);
+            Files.move(tempFile, realPath, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(tempFile);
         }
     }
 }

@@ -14,59 +14,63 @@ public interface ServerCluster extends AutoCloseable {
 
     /// Starts the servers of a model.
     @FunctionalInterface
-    interface Starter {
+    interface ClusterStarter {
 
         /// Starts one server for each host of the instance.
         ///
         /// @throws Exception if the protocol cannot run, with a message for the user
-        ServerCluster start(Loaded model, Instance instance) throws Exception;
+        ServerCluster start(Loaded loadedModel, Instance instance) throws Exception;
 
         /// Observes externally started servers through their step logs in a folder.
         ///
         /// @throws Exception if there are no logs, with a message for the user
-        default ServerCluster follow(Loaded model, Instance instance, Path folder)
-                throws Exception {
-            return LoggedCluster.open(model, instance, folder);
+        default ServerCluster followStepLogs(
+                Loaded loadedModel, Instance instance, Path stepLogFolder) throws Exception {
+            return ExternalCluster.open(loadedModel, instance, stepLogFolder);
         }
     }
 
     /// The status of one server process.
     ///
-    /// @param responsive whether the server responds to status requests
-    /// @param megabytes its resident memory, or 0 if unknown
+    /// @param isResponsive whether the server responds to status requests
+    /// @param residentMegabytes its resident memory, or 0 if unknown
     /// @param lastOutput its last output before it exited
-    record Server(
-            String name, boolean running, boolean responsive, long megabytes, String lastOutput) {}
+    record ServerStatus(
+            String name,
+            boolean isRunning,
+            boolean isResponsive,
+            long residentMegabytes,
+            String lastOutput) {}
 
     /// Throughput and latency as measured by the clients.
-    record Traffic(long requestsPerSecond, double p50Millis, double p99Millis) {}
+    record TrafficStatistics(long requestsPerSecond, double p50Millis, double p99Millis) {}
 
     /// All servers, in order.
-    List<Server> servers();
+    List<ServerStatus> serverStatuses();
 
     /// Kills a server without letting it shut down.
-    void stop(String server) throws Exception;
+    void killServer(String serverName) throws Exception;
 
     /// Starts a server again.
-    void start(String server) throws Exception;
+    void restartServer(String serverName) throws Exception;
 
     /// False when the protocol has no clients.
     boolean servesClients();
 
     /// Sends one request, and returns the future response.
-    CompletableFuture<String> send(String request);
+    CompletableFuture<String> sendRequest(String request);
 
     /// Sets the number of clients that repeat this request in a closed loop. Zero stops the
     /// load.
-    void setLoad(int clients, String request);
+    void setLoad(int clientCount, String request);
 
     /// Returns the throughput and latency since the last call.
-    Traffic traffic();
+    TrafficStatistics trafficSinceLastCall();
 
     /// Returns the progress of conformance checking, or empty until every server has started.
     ///
     /// @throws Exception if the logs cannot be checked, with a message for the user
-    Optional<ConformanceProgress> conformance() throws Exception;
+    Optional<ConformanceProgress> conformanceProgress() throws Exception;
 
     /// Stops all servers.
     @Override

@@ -15,7 +15,7 @@ public interface Settings {
 
     /// Returns the folder of the settings, in which other files may be stored, if there is
     /// one.
-    default Optional<Path> folder() {
+    default Optional<Path> settingsFolder() {
         return Optional.empty();
     }
 

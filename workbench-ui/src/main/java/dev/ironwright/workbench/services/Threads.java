@@ -5,10 +5,11 @@ import java.util.function.Consumer;
 
 /// The executors for background work and UI updates.
 ///
-/// @param background runs blocking tasks, possibly concurrently
-/// @param fx the JavaFX thread, which owns all properties and nodes
-/// @param failed receives unhandled task failures on the JavaFX thread
-public record Threads(Executor background, Executor fx, Consumer<Throwable> failed) {
+/// @param backgroundExecutor runs blocking tasks, possibly concurrently
+/// @param fxExecutor the JavaFX thread, which owns all properties and nodes
+/// @param failureHandler receives unhandled task failures on the JavaFX thread
+public record Threads(
+        Executor backgroundExecutor, Executor fxExecutor, Consumer<Throwable> failureHandler) {
 
     /// A background computation that returns a result or throws.
     @FunctionalInterface
@@ -18,19 +19,19 @@ public record Threads(Executor background, Executor fx, Consumer<Throwable> fail
 
     /// Runs the task in the background and hands its result over on the fx thread.
     public <T> void submit(Task<T> task, Consumer<? super T> onResult) {
-        submit(task, onResult, failed);
+        submit(task, onResult, failureHandler);
     }
 
     /// Runs the task in the background, and passes its result or exception to the JavaFX
     /// thread.
     public <T> void submit(
             Task<T> task, Consumer<? super T> onResult, Consumer<Throwable> onFailure) {
-        background.execute(() -> {
+        backgroundExecutor.execute(() -> {
             try {
                 var result = task.run();
-                fx.execute(() -> onResult.accept(result));
-            } catch (Throwable thrown) {
-                fx.execute(() -> onFailure.accept(thrown));
+                fxExecutor.execute(() -> onResult.accept(result));
+            } catch (Throwable failure) {
+                fxExecutor.execute(() -> onFailure.accept(failure));
             }
         });
     }

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 /// Provides code completion and renaming across the open files and the model's other sources.
 final class CodeAssistance {
 
-    private final OpenFiles files;
+    private final OpenFiles openFileSet;
     private final Threads threads;
-    private final BackgroundJob<Void> job;
+    private final BackgroundJob<Void> completionJob;
     private Optional<Loaded> lastCompiledModel = Optional.empty();
 
-    CodeAssistance(OpenFiles files, Threads threads) {
-        this.files = files;
+    CodeAssistance(OpenFiles openFileSet, Threads threads) {
+        this.openFileSet = openFileSet;
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
+        completionJob = new BackgroundJob<>(threads);
     }
 
-    void setCompiledModel(Loaded model) {
-        lastCompiledModel = Optional.of(model);
+    void setCompiledModel(Loaded loadedModel) {
+        lastCompiledModel = Optional.of(loadedModel);
     }
 
     /// Discards the compiled model when another one is opened.
@@ -36,41 +36,50 @@ final class CodeAssistance {
     }
 
     /// Computes the completions at the caret.
-    void complete(OpenFile file, int caret, Consumer<List<Completion>> callback) {
-        var sources = sources();
-        job.start(() -> Completion.at(sources, sourceOf(file, sources), caret), callback, _ -> {});
+    void requestCompletions(
+            OpenFile file, int caretOffset, Consumer<List<Completion>> onCompletions) {
+        var sources = allSourceFiles();
+        completionJob.start(
+                () -> Completion.at(sources, sourceOf(file, sources), caretOffset),
+                onCompletions,
+                _ -> {});
     }
 
     void cancelCompletion() {
-        job.discard();
+        completionJob.discardRun();
     }
 
     /// Renames the symbol at an offset in all open files.
     ///
     /// @param onError receives the reason if the rename is rejected
-    void rename(
-            OpenFile file, int offset, String name, Runnable callback, Consumer<String> onError) {
-        var sources = sources();
+    void renameSymbol(
+            OpenFile file,
+            int offset,
+            String newName,
+            Runnable onRenamed,
+            Consumer<String> onError) {
+        var sources = allSourceFiles();
         var originalText = sourceOf(file, sources).text();
         threads.submit(
-                () -> Renaming.rename(sources, sourceOf(file, sources), offset, name),
-                changed -> {
-                    var openFiles = files.filesProperty().get();
-                    var otherFiles = changed.subList(openFiles.size(), changed.size());
+                () -> Renaming.rename(sources, sourceOf(file, sources), offset, newName),
+                renamedSources -> {
+                    var openFiles = openFileSet.filesProperty().get();
+                    var otherFiles =
+                            renamedSources.subList(openFiles.size(), renamedSources.size());
                     if (!file.textProperty().get().equals(originalText)) {
                         onError.accept("The file changed during the rename. Try again.");
                     } else if (otherFiles.equals(
                             sources.subList(openFiles.size(), sources.size()))) {
                         for (int i = 0; i < openFiles.size(); i++) {
-                            openFiles.get(i).textProperty().set(changed.get(i).text());
+                            openFiles.get(i).textProperty().set(renamedSources.get(i).text());
                         }
-                        callback.run();
+                        onRenamed.run();
                     } else {
                         onError.accept(
                                 "Other files use this name. Open their folder to rename it.");
                     }
                 },
-                thrown -> onError.accept(String.valueOf(thrown.getMessage())));
+                failure -> onError.accept(String.valueOf(failure.getMessage())));
     }
 
     private static SourceFile sourceOf(OpenFile file, List<SourceFile> sources) {
@@ -82,13 +91,13 @@ final class CodeAssistance {
 
     /// Returns all source files of the model. Files that are open in the editor come first,
     /// and include their unsaved edits.
-    private List<SourceFile> sources() {
-        var openFiles = files.filesProperty().get();
-        var names = openFiles.stream().map(OpenFile::name).toList();
+    private List<SourceFile> allSourceFiles() {
+        var openFiles = openFileSet.filesProperty().get();
+        var openFileNames = openFiles.stream().map(OpenFile::name).toList();
         var unopenedFiles =
                 lastCompiledModel.stream()
                         .flatMap(it -> it.sources().files().stream())
-                        .filter(it -> !names.contains(it.name()));
+                        .filter(it -> !openFileNames.contains(it.name()));
         return Stream.concat(
                         openFiles.stream()
                                 .map(it -> new SourceFile(it.name(), it.textProperty().get())),

@@ -16,49 +16,55 @@ import java.util.stream.Stream;
 /// Detects changes to a model's dependencies outside the editor, such as jars and variant
 /// files.
 ///
-/// @param stamps a hash of each file's size and modification time, or 0 if it is unreadable
-record DependencyFiles(Map<Path, Integer> stamps) {
+/// @param changeHashesByFile a hash of each file's size and modification time, or 0 if it is
+///     unreadable
+record DependencyFiles(Map<Path, Integer> changeHashesByFile) {
 
-    static final DependencyFiles NOTHING = new DependencyFiles(Map.of());
+    static final DependencyFiles NONE = new DependencyFiles(Map.of());
 
     DependencyFiles {
-        stamps = Map.copyOf(stamps);
+        changeHashesByFile = Map.copyOf(changeHashesByFile);
     }
 
     /// @param editedFiles the files open in the editor, which are not watched here
     /// @param sources the files that the model was compiled from
     static DependencyFiles of(
             String modelNameOrPath, List<FileSnapshot> editedFiles, List<SourceFile> sources) {
-        int colon = modelNameOrPath.lastIndexOf(':');
+        int colonIndex = modelNameOrPath.lastIndexOf(':');
         var modelFile =
-                path(modelNameOrPath)
-                        .or(() -> path(modelNameOrPath.substring(0, Math.max(colon, 0))));
+                existingPath(modelNameOrPath)
+                        .or(() ->
+                                existingPath(
+                                        modelNameOrPath.substring(0, Math.max(colonIndex, 0))));
         if (modelFile.isEmpty()) {
-            return NOTHING;
+            return NONE;
         }
         var variantFile =
-                colon < 0
+                colonIndex < 0
                         ? Optional.<Path>empty()
-                        : path(
-                                modelNameOrPath.substring(0, colon).replaceFirst("\\.java$", "")
+                        : existingPath(
+                                modelNameOrPath
+                                                .substring(0, colonIndex)
+                                                .replaceFirst("\\.java$", "")
                                         + "."
-                                        + modelNameOrPath.substring(colon + 1)
+                                        + modelNameOrPath.substring(colonIndex + 1)
                                         + ".variant");
-        var editedNames = editedFiles.stream().map(FileSnapshot::name).toList();
-        var files =
+        var editedNames = editedFiles.stream().map(FileSnapshot::fileName).toList();
+        var watchedFiles =
                 Stream.of(
                                 modelFile.stream(),
                                 variantFile.stream(),
-                                sources.stream().flatMap(file -> path(file.name()).stream()))
-                        .flatMap(paths -> paths)
+                                sources.stream()
+                                        .flatMap(file -> existingPath(file.name()).stream()))
+                        .flatMap(pathStream -> pathStream)
                         .filter(file ->
                                 Files.isRegularFile(file) && !editedNames.contains("" + file))
                         .distinct()
                         .toList();
-        return new DependencyFiles(stamps(files));
+        return new DependencyFiles(computeChangeHashes(watchedFiles));
     }
 
-    private static Optional<Path> path(String name) {
+    private static Optional<Path> existingPath(String name) {
         try {
             return Optional.of(Path.of(name)).filter(path -> !name.isEmpty() && Files.exists(path));
         } catch (InvalidPathException _) {
@@ -67,19 +73,19 @@ record DependencyFiles(Map<Path, Integer> stamps) {
     }
 
     /// Returns the current stamps of the same files.
-    DependencyFiles refreshed() {
-        return new DependencyFiles(stamps(List.copyOf(stamps.keySet())));
+    DependencyFiles withCurrentHashes() {
+        return new DependencyFiles(computeChangeHashes(List.copyOf(changeHashesByFile.keySet())));
     }
 
-    private static Map<Path, Integer> stamps(List<Path> files) {
-        var stamps = new LinkedHashMap<Path, Integer>();
+    private static Map<Path, Integer> computeChangeHashes(List<Path> files) {
+        var changeHashesByFile = new LinkedHashMap<Path, Integer>();
         for (var file : files) {
-            stamps.put(file, stamp(file));
+            changeHashesByFile.put(file, changeHash(file));
         }
-        return stamps;
+        return changeHashesByFile;
     }
 
-    private static int stamp(Path file) {
+    private static int changeHash(Path file) {
         try {
             return Objects.hash(Files.size(file), Files.getLastModifiedTime(file));
         } catch (IOException _) {

@@ -21,55 +21,56 @@ import java.util.Optional;
 /// A bar above the editor that reports a conflicting external change and offers resolutions.
 final class EditConflictView extends VBox {
 
-    private static final int MAX_ROWS = 12;
+    private static final int MAX_DIFF_ROWS = 12;
 
-    private final SourceViewModel model;
-    private final Runnable saveAs;
-    private final TextArea difference = new TextArea();
-    private Subscription subscription = Subscription.EMPTY;
+    private final SourceViewModel viewModel;
+    private final Runnable onSaveAs;
+    private final TextArea diffArea = new TextArea();
+    private Subscription conflictSubscription = Subscription.EMPTY;
 
-    /// @param saveAs saves the text of the editor under another name
-    EditConflictView(SourceViewModel model, Runnable saveAs) {
-        this.model = model;
-        this.saveAs = saveAs;
+    /// @param onSaveAs saves the text of the editor under another name
+    EditConflictView(SourceViewModel viewModel, Runnable onSaveAs) {
+        this.viewModel = viewModel;
+        this.onSaveAs = onSaveAs;
         getStyleClass().add("clash");
         setMinHeight(USE_PREF_SIZE);
-        difference.setEditable(false);
-        difference.setId("clash-difference");
-        difference.getStyleClass().add("difference");
-        model.fileProperty().subscribe(this::observe);
+        diffArea.setEditable(false);
+        diffArea.setId("clash-difference");
+        diffArea.getStyleClass().add("difference");
+        viewModel.displayedFileProperty().subscribe(this::observeConflictsOf);
     }
 
-    private void observe(Optional<OpenFile> displayedFile) {
-        subscription.unsubscribe();
-        Panes.show(this, false);
-        subscription =
+    private void observeConflictsOf(Optional<OpenFile> displayedFile) {
+        conflictSubscription.unsubscribe();
+        Panes.setShown(this, false);
+        conflictSubscription =
                 displayedFile
                         .map(file ->
-                                file.conflictProperty().subscribe(conflict -> show(file, conflict)))
+                                file.conflictProperty()
+                                        .subscribe(conflict -> showConflict(file, conflict)))
                         .orElse(Subscription.EMPTY);
     }
 
-    private void show(OpenFile file, Optional<EditConflict> conflict) {
-        Panes.show(this, conflict.isPresent());
-        conflict.ifPresent(current -> {
-            var text = new Label(describe(file, current));
-            text.setWrapText(true);
-            text.setMinHeight(USE_PREF_SIZE);
-            HBox.setHgrow(text, Priority.ALWAYS);
-            var line = new HBox(10, Icons.of(Feather.ALERT_TRIANGLE), text);
-            line.setAlignment(Pos.CENTER_LEFT);
-            getChildren().setAll(line, resolutionButtons(file, current));
+    private void showConflict(OpenFile file, Optional<EditConflict> conflict) {
+        Panes.setShown(this, conflict.isPresent());
+        conflict.ifPresent(currentConflict -> {
+            var messageLabel = new Label(describeConflict(file, currentConflict));
+            messageLabel.setWrapText(true);
+            messageLabel.setMinHeight(USE_PREF_SIZE);
+            HBox.setHgrow(messageLabel, Priority.ALWAYS);
+            var messageRow = new HBox(10, Icons.of(Feather.ALERT_TRIANGLE), messageLabel);
+            messageRow.setAlignment(Pos.CENTER_LEFT);
+            getChildren().setAll(messageRow, resolutionButtons(file, currentConflict));
         });
     }
 
-    private static String describe(OpenFile file, EditConflict conflict) {
+    private static String describeConflict(OpenFile file, EditConflict conflict) {
         return switch (conflict) {
-            case EditConflict.Changed _ ->
+            case EditConflict.ChangedOnDisk _ ->
                     ("Another program changed %s while you were editing it. Choose a"
                                     + " version before saving or running.")
                             .formatted(file.shortName());
-            case EditConflict.Deleted _ ->
+            case EditConflict.DeletedOnDisk _ ->
                     "%s was deleted or renamed. Save it again to keep the editor's text."
                             .formatted(file.shortName());
             case EditConflict.Unreadable(var reason) ->
@@ -80,46 +81,60 @@ final class EditConflictView extends VBox {
 
     private FlowPane resolutionButtons(OpenFile file, EditConflict conflict) {
         var resolutionButtons = new FlowPane(8, 6);
-        var saveElsewhere = button("save-mine-as", "Save mine under another name…", saveAs);
+        var saveAsButton = createButton("save-mine-as", "Save mine under another name…", onSaveAs);
         switch (conflict) {
-            case EditConflict.Changed(var diskText) -> {
-                var show = button("show-difference", "Show the difference", () -> {});
-                show.setOnAction(_ -> toggleDiff(file, diskText.text()));
-                var keepMine = button("keep-mine", "Keep mine", () -> model.keepMine(file));
-                keepMine.setTooltip(
-                        Buttons.tooltip("The next save will overwrite the file on disk"));
-                var takeTheirs = button("take-theirs", "Take theirs", () -> model.takeTheirs(file));
-                takeTheirs.setTooltip(
-                        Buttons.tooltip("Load the file from disk. Ctrl+Z restores your version."));
-                resolutionButtons.getChildren().addAll(show, keepMine, takeTheirs, saveElsewhere);
+            case EditConflict.ChangedOnDisk(var diskText) -> {
+                var showDiffButton =
+                        createButton("show-difference", "Show the difference", () -> {});
+                showDiffButton.setOnAction(_ -> toggleDiff(file, diskText.normalizedText()));
+                var keepEditorVersionButton =
+                        createButton(
+                                "keep-mine", "Keep mine", () -> viewModel.keepEditorVersion(file));
+                keepEditorVersionButton.setTooltip(
+                        Buttons.createTooltip("The next save will overwrite the file on disk"));
+                var loadDiskVersionButton =
+                        createButton(
+                                "take-theirs",
+                                "Take theirs",
+                                () -> viewModel.takeDiskVersion(file));
+                loadDiskVersionButton.setTooltip(
+                        Buttons.createTooltip(
+                                "Load the file from disk. Ctrl+Z restores your version."));
+                resolutionButtons
+                        .getChildren()
+                        .addAll(
+                                showDiffButton,
+                                keepEditorVersionButton,
+                                loadDiskVersionButton,
+                                saveAsButton);
             }
-            case EditConflict.Deleted _ ->
+            case EditConflict.DeletedOnDisk _ ->
                     resolutionButtons
                             .getChildren()
                             .addAll(
-                                    button(
+                                    createButton(
                                             "write-again",
                                             "Save it again as " + file.shortName(),
                                             () -> {
-                                                model.keepMine(file);
-                                                model.save();
+                                                viewModel.keepEditorVersion(file);
+                                                viewModel.saveAndCompile();
                                             }),
-                                    saveElsewhere);
-            case EditConflict.Unreadable _ -> resolutionButtons.getChildren().add(saveElsewhere);
+                                    saveAsButton);
+            case EditConflict.Unreadable _ -> resolutionButtons.getChildren().add(saveAsButton);
         }
         return resolutionButtons;
     }
 
     private void toggleDiff(OpenFile file, String diskText) {
-        if (!getChildren().remove(difference)) {
-            var lines = LineDiff.of(diskText, file.textProperty().get());
-            difference.setText("- on disk   + here\n\n" + lines);
-            difference.setPrefRowCount(Math.min(MAX_ROWS, 2 + (int) lines.lines().count()));
-            getChildren().add(difference);
+        if (!getChildren().remove(diffArea)) {
+            var diffText = LineDiff.formatDiff(diskText, file.textProperty().get());
+            diffArea.setText("- on disk   + here\n\n" + diffText);
+            diffArea.setPrefRowCount(Math.min(MAX_DIFF_ROWS, 2 + (int) diffText.lines().count()));
+            getChildren().add(diffArea);
         }
     }
 
-    private static Button button(String id, String text, Runnable action) {
+    private static Button createButton(String id, String text, Runnable action) {
         var button = new Button(text);
         button.setId(id);
         button.getStyleClass().add("small");

@@ -12,26 +12,27 @@ import java.util.Optional;
 
 /// A pending file write that applies only if no other program has changed the file.
 ///
-/// @param before the expected contents on disk, or empty if the file should not exist
-record FileEdit(OpenFile file, Optional<FileText> before, FileText after) {
+/// @param expectedContents the expected contents on disk, or empty if the file should not exist
+record FileEdit(OpenFile file, Optional<FileText> expectedContents, FileText newContents) {
 
     /// Writes all edits, or none if another program has changed one of the files.
     ///
     /// @return the disk contents of the conflicting files; empty if all edits were written
-    static Map<OpenFile, FileSnapshot> write(List<FileEdit> edits) throws IOException {
+    static Map<OpenFile, FileSnapshot> writeAllOrNone(List<FileEdit> edits) throws IOException {
         var conflicts = new LinkedHashMap<OpenFile, FileSnapshot>();
-        var contents = new LinkedHashMap<Path, byte[]>();
+        var bytesByPath = new LinkedHashMap<Path, byte[]>();
         for (var edit : edits) {
             var path = Path.of(edit.file().name());
-            var onDisk = FileSnapshot.read(path);
-            if (!onDisk.text().equals(edit.before()) || !onDisk.problem().isEmpty()) {
-                conflicts.put(edit.file(), onDisk);
+            var diskSnapshot = FileSnapshot.read(path);
+            if (!diskSnapshot.text().equals(edit.expectedContents())
+                    || !diskSnapshot.readError().isEmpty()) {
+                conflicts.put(edit.file(), diskSnapshot);
             }
-            contents.put(path, edit.after().bytes());
+            bytesByPath.put(path, edit.newContents().encodedBytes());
         }
         if (conflicts.isEmpty()) {
-            for (var each : contents.entrySet()) {
-                SafeFileWriter.write(each.getKey(), each.getValue());
+            for (var fileEntry : bytesByPath.entrySet()) {
+                SafeFileWriter.write(fileEntry.getKey(), fileEntry.getValue());
             }
         }
         return conflicts;

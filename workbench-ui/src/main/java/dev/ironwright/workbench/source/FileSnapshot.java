@@ -14,13 +14,13 @@ import java.util.Optional;
 /// A snapshot of a source file on disk.
 ///
 /// @param text the contents, or empty if the file is missing or unreadable
-/// @param problem the read error, or empty if the file was read or is missing
-record FileSnapshot(String name, Optional<FileText> text, String problem) {
+/// @param readError the read error, or empty if the file was read or is missing
+record FileSnapshot(String fileName, Optional<FileText> text, String readError) {
 
-    private static final int MAX_FILES = 200;
+    private static final int MAX_SOURCE_FILES = 200;
 
-    static FileSnapshot of(String name, String text) {
-        return new FileSnapshot(name, Optional.of(FileText.of(text)), "");
+    static FileSnapshot of(String fileName, String text) {
+        return new FileSnapshot(fileName, Optional.of(FileText.of(text)), "");
     }
 
     static FileSnapshot read(Path file) {
@@ -29,9 +29,9 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         } catch (NoSuchFileException _) {
             return new FileSnapshot(file.toString(), Optional.empty(), "");
         } catch (IOException e) {
-            var reason = e.getClass().getSimpleName().replace("Exception", "");
+            var errorKind = e.getClass().getSimpleName().replace("Exception", "");
             return new FileSnapshot(
-                    file.toString(), Optional.empty(), reason + ": " + e.getMessage());
+                    file.toString(), Optional.empty(), errorKind + ": " + e.getMessage());
         }
     }
 
@@ -44,21 +44,22 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         var sourceRoot = Files.isDirectory(mavenSourceFolder) ? mavenSourceFolder : root;
         try (var paths = Files.walk(sourceRoot)) {
             var files =
-                    paths.filter(file -> isJava(file) && !isHidden(sourceRoot.relativize(file)))
+                    paths.filter(file ->
+                                    isJavaSource(file) && !isHidden(sourceRoot.relativize(file)))
                             .sorted()
-                            .limit(MAX_FILES)
+                            .limit(MAX_SOURCE_FILES)
                             .toList();
             return new ArrayList<>(files.stream().map(FileSnapshot::read).toList());
         }
     }
 
-    private static boolean isJava(Path path) {
+    private static boolean isJavaSource(Path path) {
         var name = path.toString().toLowerCase(Locale.ROOT);
         return name.endsWith(".java") && !name.endsWith("-info.java") && Files.isRegularFile(path);
     }
 
-    private static boolean isHidden(Path relative) {
-        for (var pathElement : relative) {
+    private static boolean isHidden(Path relativePath) {
+        for (var pathElement : relativePath) {
             if (pathElement.toString().startsWith(".")) {
                 return true;
             }
@@ -67,6 +68,6 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
     }
 
     boolean isMissing() {
-        return text.isEmpty() && problem.isEmpty();
+        return text.isEmpty() && readError.isEmpty();
     }
 }

@@ -15,82 +15,86 @@ final class LineDiff {
     private LineDiff() {}
 
     /// Lines that begin with `-` are only in the first text, those with `+` only in the second.
-    static String of(String first, String second) {
-        var lines = diff(first.split("\n", -1), second.split("\n", -1));
-        var output = new ArrayList<String>();
-        int last = -1;
-        for (int i = 0; i < lines.size(); i++) {
-            if (isNearChange(lines, i)) {
-                if (i > last + 1) {
-                    output.add("…");
+    static String formatDiff(String oldText, String newText) {
+        var diffLines = diffAllLines(oldText.split("\n", -1), newText.split("\n", -1));
+        var outputLines = new ArrayList<String>();
+        int lastOutputIndex = -1;
+        for (int i = 0; i < diffLines.size(); i++) {
+            if (isNearChange(diffLines, i)) {
+                if (i > lastOutputIndex + 1) {
+                    outputLines.add("…");
                 }
-                output.add(lines.get(i));
-                last = i;
+                outputLines.add(diffLines.get(i));
+                lastOutputIndex = i;
             }
         }
-        return String.join("\n", output);
+        return String.join("\n", outputLines);
     }
 
-    private static boolean isNearChange(List<String> lines, int index) {
-        int end = Math.min(lines.size(), index + CONTEXT_LINES + 1);
-        return lines.subList(Math.max(0, index - CONTEXT_LINES), end).stream()
+    private static boolean isNearChange(List<String> diffLines, int index) {
+        int contextEnd = Math.min(diffLines.size(), index + CONTEXT_LINES + 1);
+        return diffLines.subList(Math.max(0, index - CONTEXT_LINES), contextEnd).stream()
                 .anyMatch(line -> !line.startsWith(" "));
     }
 
-    private static List<String> diff(String[] first, String[] second) {
-        var lines = new ArrayList<String>();
-        int prefix = 0;
-        int maxCommon = Math.min(first.length, second.length);
-        while (prefix < maxCommon && first[prefix].equals(second[prefix])) {
-            lines.add("  " + first[prefix++]);
+    private static List<String> diffAllLines(String[] oldLines, String[] newLines) {
+        var diffLines = new ArrayList<String>();
+        int commonPrefixLength = 0;
+        int maxCommonLength = Math.min(oldLines.length, newLines.length);
+        while (commonPrefixLength < maxCommonLength
+                && oldLines[commonPrefixLength].equals(newLines[commonPrefixLength])) {
+            diffLines.add("  " + oldLines[commonPrefixLength++]);
         }
-        int i = first.length;
-        int j = second.length;
-        var suffix = new ArrayList<String>();
-        while (i > prefix && j > prefix && first[i - 1].equals(second[j - 1])) {
-            suffix.add("  " + first[--i]);
-            j--;
+        int oldEnd = oldLines.length;
+        int newEnd = newLines.length;
+        var commonSuffixLines = new ArrayList<String>();
+        while (oldEnd > commonPrefixLength
+                && newEnd > commonPrefixLength
+                && oldLines[oldEnd - 1].equals(newLines[newEnd - 1])) {
+            commonSuffixLines.add("  " + oldLines[--oldEnd]);
+            newEnd--;
         }
-        lines.addAll(diffRange(first, second, prefix, i, j));
-        Collections.reverse(suffix);
-        lines.addAll(suffix);
-        return lines;
+        diffLines.addAll(diffRange(oldLines, newLines, commonPrefixLength, oldEnd, newEnd));
+        Collections.reverse(commonSuffixLines);
+        diffLines.addAll(commonSuffixLines);
+        return diffLines;
     }
 
     /// Returns the diff of two ranges of lines, based on their longest common subsequence.
-    /// Both ranges start at index `from`.
+    /// Both ranges start at index `rangeStart`.
     private static List<String> diffRange(
-            String[] first, String[] second, int from, int firstEnd, int secondEnd) {
-        var lcsLengths = new int[firstEnd - from + 1][secondEnd - from + 1];
-        boolean useLcs = (long) (firstEnd - from) * (secondEnd - from) <= MAX_LINE_PAIRS;
-        for (int firstIndex = firstEnd - from - 1; useLcs && firstIndex >= 0; firstIndex--) {
-            for (int secondIndex = secondEnd - from - 1; secondIndex >= 0; secondIndex--) {
-                lcsLengths[firstIndex][secondIndex] =
-                        first[from + firstIndex].equals(second[from + secondIndex])
-                                ? lcsLengths[firstIndex + 1][secondIndex + 1] + 1
+            String[] oldLines, String[] newLines, int rangeStart, int oldEnd, int newEnd) {
+        var lcsLengths = new int[oldEnd - rangeStart + 1][newEnd - rangeStart + 1];
+        boolean useLcs = (long) (oldEnd - rangeStart) * (newEnd - rangeStart) <= MAX_LINE_PAIRS;
+        for (int oldIndex = oldEnd - rangeStart - 1; useLcs && oldIndex >= 0; oldIndex--) {
+            for (int newIndex = newEnd - rangeStart - 1; newIndex >= 0; newIndex--) {
+                lcsLengths[oldIndex][newIndex] =
+                        oldLines[rangeStart + oldIndex].equals(newLines[rangeStart + newIndex])
+                                ? lcsLengths[oldIndex + 1][newIndex + 1] + 1
                                 : Math.max(
-                                        lcsLengths[firstIndex + 1][secondIndex],
-                                        lcsLengths[firstIndex][secondIndex + 1]);
+                                        lcsLengths[oldIndex + 1][newIndex],
+                                        lcsLengths[oldIndex][newIndex + 1]);
             }
         }
-        var lines = new ArrayList<String>();
-        int firstIndex = 0;
-        int secondIndex = 0;
-        while (firstIndex < firstEnd - from || secondIndex < secondEnd - from) {
-            boolean bothRemain =
-                    useLcs && firstIndex < firstEnd - from && secondIndex < secondEnd - from;
-            if (bothRemain && first[from + firstIndex].equals(second[from + secondIndex])) {
-                lines.add("  " + first[from + firstIndex++]);
-                secondIndex++;
-            } else if (firstIndex < firstEnd - from
-                    && (!bothRemain
-                            || lcsLengths[firstIndex + 1][secondIndex]
-                                    >= lcsLengths[firstIndex][secondIndex + 1])) {
-                lines.add("- " + first[from + firstIndex++]);
+        var diffLines = new ArrayList<String>();
+        int oldIndex = 0;
+        int newIndex = 0;
+        while (oldIndex < oldEnd - rangeStart || newIndex < newEnd - rangeStart) {
+            boolean bothHaveLinesLeft =
+                    useLcs && oldIndex < oldEnd - rangeStart && newIndex < newEnd - rangeStart;
+            if (bothHaveLinesLeft
+                    && oldLines[rangeStart + oldIndex].equals(newLines[rangeStart + newIndex])) {
+                diffLines.add("  " + oldLines[rangeStart + oldIndex++]);
+                newIndex++;
+            } else if (oldIndex < oldEnd - rangeStart
+                    && (!bothHaveLinesLeft
+                            || lcsLengths[oldIndex + 1][newIndex]
+                                    >= lcsLengths[oldIndex][newIndex + 1])) {
+                diffLines.add("- " + oldLines[rangeStart + oldIndex++]);
             } else {
-                lines.add("+ " + second[from + secondIndex++]);
+                diffLines.add("+ " + newLines[rangeStart + newIndex++]);
             }
         }
-        return lines;
+        return diffLines;
     }
 }

@@ -13,30 +13,31 @@ public final class ModelCopy {
 
     /// Returns the text to write to each path. The target is a folder if there are several
     /// files.
-    public static Map<Path, String> of(List<OpenFile> files, Path target) {
+    public static Map<Path, String> textsByTargetPath(List<OpenFile> files, Path targetPath) {
         if (files.size() == 1) {
-            return Map.of(target, files.getFirst().textForCopy());
+            return Map.of(targetPath, files.getFirst().textForCopy());
         }
-        var root = commonParent(files.stream().map(file -> Path.of(file.name())).toList());
-        var copies = new LinkedHashMap<Path, String>();
+        var commonFolder = commonParent(files.stream().map(file -> Path.of(file.name())).toList());
+        var textsByPath = new LinkedHashMap<Path, String>();
         for (var file : files) {
-            var name = Path.of(file.name());
-            var relative = root.map(folder -> folder.relativize(name)).orElse(name);
-            copies.put(target.resolve(relative.toString()), file.textForCopy());
+            var sourcePath = Path.of(file.name());
+            var relativePath =
+                    commonFolder.map(folder -> folder.relativize(sourcePath)).orElse(sourcePath);
+            textsByPath.put(targetPath.resolve(relativePath.toString()), file.textForCopy());
         }
-        return copies;
+        return textsByPath;
     }
 
     /// Returns the deepest folder that contains all of these files.
-    private static Optional<Path> commonParent(List<Path> names) {
-        var root = Optional.ofNullable(names.getFirst().getParent());
-        while (root.isPresent()) {
-            var folder = root.get();
-            if (names.stream().allMatch(name -> name.startsWith(folder))) {
-                return root;
+    private static Optional<Path> commonParent(List<Path> sourcePaths) {
+        var commonFolder = Optional.ofNullable(sourcePaths.getFirst().getParent());
+        while (commonFolder.isPresent()) {
+            var folder = commonFolder.get();
+            if (sourcePaths.stream().allMatch(sourcePath -> sourcePath.startsWith(folder))) {
+                return commonFolder;
             }
-            root = Optional.ofNullable(folder.getParent());
+            commonFolder = Optional.ofNullable(folder.getParent());
         }
-        return root;
+        return commonFolder;
     }
 }

@@ -6,7 +6,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.workbench.source.Problem.Severity;
+import dev.ironwright.workbench.source.SourceDiagnostic.Severity;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,71 +23,87 @@ import java.util.function.Supplier;
 /// @param dependencies other files to watch for changes
 record ModelLoadResult(
         Optional<Path> saveLocation,
-        List<FileSnapshot> files,
+        List<FileSnapshot> fileSnapshots,
         DependencyFiles dependencies,
-        ModelState state,
-        List<Problem> problems) {
+        CompilationState compilationState,
+        List<SourceDiagnostic> problems) {
 
     ModelLoadResult {
-        files = List.copyOf(files);
+        fileSnapshots = List.copyOf(fileSnapshots);
         problems = List.copyOf(problems);
     }
 
     /// Loads a model. The result includes its source even if that does not compile.
-    static ModelLoadResult of(String modelNameOrPath, Supplier<Loaded> load) throws IOException {
+    static ModelLoadResult loadModel(String modelNameOrPath, Supplier<Loaded> modelSupplier)
+            throws IOException {
         var saveLocation = saveLocation(modelNameOrPath);
         // Read before compiling, so that the next poll detects changes made meanwhile.
-        var files =
+        var fileSnapshots =
                 saveLocation.isPresent()
                         ? FileSnapshot.readAll(saveLocation.get())
                         : List.<FileSnapshot>of();
-        var initialStamps = DependencyFiles.of(modelNameOrPath, files, List.of());
+        var initialDependencies = DependencyFiles.of(modelNameOrPath, fileSnapshots, List.of());
         try {
-            var model = load.get();
-            var snapshots = saveLocation.isPresent() ? files : snapshots(model);
-            var dependencies = DependencyFiles.of(modelNameOrPath, files, model.sources().files());
-            var state = new ModelState.Ready(model);
+            var loadedModel = modelSupplier.get();
+            var snapshots = saveLocation.isPresent() ? fileSnapshots : sourceSnapshots(loadedModel);
+            var dependencies =
+                    DependencyFiles.of(
+                            modelNameOrPath, fileSnapshots, loadedModel.sources().files());
+            var compilationState = new CompilationState.Ready(loadedModel);
             return new ModelLoadResult(
-                    saveLocation, snapshots, dependencies, state, Problem.warnings(model));
+                    saveLocation,
+                    snapshots,
+                    dependencies,
+                    compilationState,
+                    SourceDiagnostic.warningsOf(loadedModel));
         } catch (LoadException e) {
             var problems =
-                    e.diagnostics().stream().map(d -> Problem.of(Severity.ERROR, d)).toList();
+                    e.diagnostics().stream()
+                            .map(diagnostic -> SourceDiagnostic.of(Severity.ERROR, diagnostic))
+                            .toList();
             // The errors may be in other files of the project, whose repair must trigger a reload.
             var filesWithErrors =
-                    e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
-            var visible =
+                    e.diagnostics().stream()
+                            .map(diagnostic -> new SourceFile(diagnostic.file(), ""))
+                            .toList();
+            var watchedFileHashes =
                     new HashMap<>(
-                            DependencyFiles.of(modelNameOrPath, files, filesWithErrors).stamps());
-            visible.putAll(initialStamps.stamps());
+                            DependencyFiles.of(modelNameOrPath, fileSnapshots, filesWithErrors)
+                                    .changeHashesByFile());
+            watchedFileHashes.putAll(initialDependencies.changeHashesByFile());
             return new ModelLoadResult(
                     saveLocation,
-                    files,
-                    new DependencyFiles(visible),
-                    new ModelState.Broken(message(e)),
+                    fileSnapshots,
+                    new DependencyFiles(watchedFileHashes),
+                    new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         } catch (MistakeException e) {
-            var sources = files.stream().flatMap(file -> source(file).stream()).toList();
-            var problems = Loader.mistakes(e).stream().map(m -> Problem.of(m, sources)).toList();
+            var sources =
+                    fileSnapshots.stream().flatMap(file -> toSourceFile(file).stream()).toList();
+            var problems =
+                    Loader.mistakes(e).stream()
+                            .map(modelError -> SourceDiagnostic.of(modelError, sources))
+                            .toList();
             return new ModelLoadResult(
                     saveLocation,
-                    files,
-                    initialStamps,
-                    new ModelState.Broken(message(e)),
+                    fileSnapshots,
+                    initialDependencies,
+                    new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         }
     }
 
-    private static List<FileSnapshot> snapshots(Loaded model) {
-        return model.sources().files().stream()
+    private static List<FileSnapshot> sourceSnapshots(Loaded loadedModel) {
+        return loadedModel.sources().files().stream()
                 .map(file -> FileSnapshot.of(file.name(), file.text()))
                 .toList();
     }
 
-    private static Optional<SourceFile> source(FileSnapshot file) {
-        return file.text().map(text -> new SourceFile(file.name(), text.text()));
+    private static Optional<SourceFile> toSourceFile(FileSnapshot file) {
+        return file.text().map(text -> new SourceFile(file.fileName(), text.normalizedText()));
     }
 
-    private static String message(RuntimeException e) {
+    private static String errorMessage(RuntimeException e) {
         return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
@@ -96,11 +112,11 @@ record ModelLoadResult(
     private static Optional<Path> saveLocation(String modelNameOrPath) {
         try {
             var path = Path.of(modelNameOrPath);
-            var writable = Files.isDirectory(path) || modelNameOrPath.endsWith(".java");
+            var isWritableKind = Files.isDirectory(path) || modelNameOrPath.endsWith(".java");
             return Optional.of(path)
-                    .filter(existing ->
-                            writable
-                                    && Files.exists(existing)
+                    .filter(candidatePath ->
+                            isWritableKind
+                                    && Files.exists(candidatePath)
                                     && !ModelPlace.isBuiltIn(modelNameOrPath));
         } catch (InvalidPathException _) {
             return Optional.empty();

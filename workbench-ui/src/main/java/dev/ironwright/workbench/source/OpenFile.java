@@ -16,20 +16,20 @@ import java.util.Optional;
 public final class OpenFile {
 
     private final String name;
-    private final StringProperty text;
+    private final StringProperty editorText;
     private final ReadOnlyStringWrapper savedText;
     private final ReadOnlyObjectWrapper<Optional<EditConflict>> conflict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private FileText disk;
+    private FileText diskContents;
 
     /// True if the file was deleted and the user has chosen to save it again.
     private boolean recreateOnSave;
 
-    OpenFile(String name, FileText disk) {
+    OpenFile(String name, FileText diskContents) {
         this.name = name;
-        this.disk = disk;
-        text = new SimpleStringProperty(disk.text());
-        savedText = new ReadOnlyStringWrapper(disk.text());
+        this.diskContents = diskContents;
+        editorText = new SimpleStringProperty(diskContents.normalizedText());
+        savedText = new ReadOnlyStringWrapper(diskContents.normalizedText());
     }
 
     /// The name as the user would write it.
@@ -39,15 +39,15 @@ public final class OpenFile {
 
     /// The name without its folder.
     public String shortName() {
-        return Problem.fileName(name);
+        return SourceDiagnostic.fileName(name);
     }
 
     public StringProperty textProperty() {
-        return text;
+        return editorText;
     }
 
     /// The text on disk, as far as the window knows.
-    public ReadOnlyStringProperty savedProperty() {
+    public ReadOnlyStringProperty savedTextProperty() {
         return savedText.getReadOnlyProperty();
     }
 
@@ -57,72 +57,77 @@ public final class OpenFile {
     }
 
     /// Returns true if the editor's text is not saved on disk.
-    public boolean dirty() {
-        return recreateOnSave || conflict.get().isPresent() || !text.get().equals(savedText.get());
+    public boolean hasUnsavedChanges() {
+        return recreateOnSave
+                || conflict.get().isPresent()
+                || !editorText.get().equals(savedText.get());
     }
 
     /// Returns the last known contents on disk.
-    FileText disk() {
-        return disk;
+    FileText diskContents() {
+        return diskContents;
     }
 
     /// Restores backed-up edits, and the disk contents on which they were based.
-    void recover(FileText previous, String edited) {
-        disk = previous;
-        savedText.set(previous.text());
-        text.set(edited);
+    void restoreBackup(FileText baseContents, String editedText) {
+        diskContents = baseContents;
+        savedText.set(baseContents.normalizedText());
+        editorText.set(editedText);
     }
 
     /// Returns the editor's text with the file's original line endings.
     public String textForCopy() {
-        return disk.withText(text.get()).raw();
+        return diskContents.withText(editorText.get()).rawText();
     }
 
     /// Returns the write that would save the editor's text.
     FileEdit pendingEdit() {
         return new FileEdit(
                 this,
-                recreateOnSave ? Optional.empty() : Optional.of(disk),
-                disk.withText(text.get()));
+                recreateOnSave ? Optional.empty() : Optional.of(diskContents),
+                diskContents.withText(editorText.get()));
     }
 
     /// Records the contents that are now on disk.
     void markSaved(FileText writtenText) {
-        disk = writtenText;
+        diskContents = writtenText;
         recreateOnSave = false;
         conflict.set(Optional.empty());
-        savedText.set(writtenText.text());
+        savedText.set(writtenText.normalizedText());
     }
 
     /// Applies the file's current disk contents. Unedited text is reloaded; edited text is
     /// kept, and marked as conflicting.
     ///
     /// @return true if the file has changed on disk
-    boolean syncWithDisk(FileSnapshot onDisk) {
-        if (recreateOnSave && onDisk.isMissing()) {
+    boolean syncWithDisk(FileSnapshot diskSnapshot) {
+        if (recreateOnSave && diskSnapshot.isMissing()) {
             return false;
         }
         recreateOnSave = false;
-        if (onDisk.text().isEmpty()) {
-            var previous = conflict.get();
+        if (diskSnapshot.text().isEmpty()) {
+            var previousConflict = conflict.get();
             var newConflict =
-                    onDisk.isMissing()
-                            ? new EditConflict.Deleted()
-                            : new EditConflict.Unreadable(onDisk.problem());
+                    diskSnapshot.isMissing()
+                            ? new EditConflict.DeletedOnDisk()
+                            : new EditConflict.Unreadable(diskSnapshot.readError());
             conflict.set(Optional.of(newConflict));
-            return previous.filter(newConflict::equals).isEmpty();
+            return previousConflict.filter(newConflict::equals).isEmpty();
         }
-        var diskVersion = onDisk.text().get();
-        if (diskVersion.equals(disk)) {
+        var diskVersion = diskSnapshot.text().get();
+        if (diskVersion.equals(diskContents)) {
             conflict.set(Optional.empty());
             return false;
         }
-        var edited = !text.get().equals(savedText.get()) && !text.get().equals(diskVersion.text());
-        if (edited) {
-            var newConflict = Optional.<EditConflict>of(new EditConflict.Changed(diskVersion));
-            var isNew = !conflict.get().equals(newConflict);
+        var hasConflictingEdits =
+                !editorText.get().equals(savedText.get())
+                        && !editorText.get().equals(diskVersion.normalizedText());
+        if (hasConflictingEdits) {
+            var newConflict =
+                    Optional.<EditConflict>of(new EditConflict.ChangedOnDisk(diskVersion));
+            var isNewConflict = !conflict.get().equals(newConflict);
             conflict.set(newConflict);
-            return isNew;
+            return isNewConflict;
         }
         loadFromDisk(diskVersion);
         return true;
@@ -130,19 +135,19 @@ public final class OpenFile {
 
     /// Replaces the editor's text with the version on disk.
     void loadFromDisk(FileText diskVersion) {
-        disk = diskVersion;
+        diskContents = diskVersion;
         conflict.set(Optional.empty());
-        savedText.set(diskVersion.text());
-        text.set(diskVersion.text());
+        savedText.set(diskVersion.normalizedText());
+        editorText.set(diskVersion.normalizedText());
     }
 
     /// Resolves a conflict so that the next save overwrites the version on disk.
-    void keepMine() {
+    void keepEditorVersion() {
         conflict.get()
-                .ifPresent(current -> {
-                    switch (current) {
-                        case EditConflict.Changed(var diskVersion) -> markSaved(diskVersion);
-                        case EditConflict.Deleted _ -> {
+                .ifPresent(currentConflict -> {
+                    switch (currentConflict) {
+                        case EditConflict.ChangedOnDisk(var diskVersion) -> markSaved(diskVersion);
+                        case EditConflict.DeletedOnDisk _ -> {
                             recreateOnSave = true;
                             conflict.set(Optional.empty());
                         }
@@ -151,16 +156,16 @@ public final class OpenFile {
                 });
     }
 
-    void takeTheirs() {
-        if (conflict.get().orElse(null) instanceof EditConflict.Changed(var diskVersion)) {
+    void takeDiskVersion() {
+        if (conflict.get().orElse(null) instanceof EditConflict.ChangedOnDisk(var diskVersion)) {
             loadFromDisk(diskVersion);
         }
     }
 
     /// Discards unsaved edits.
-    void discard() {
+    void discardEdits() {
         recreateOnSave = false;
         conflict.set(Optional.empty());
-        text.set(savedText.get());
+        editorText.set(savedText.get());
     }
 }

@@ -22,7 +22,7 @@ final class OpenFiles {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<OpenFile>> displayedFile =
             new SimpleObjectProperty<>(Optional.empty());
-    private final ReadOnlyBooleanWrapper dirty = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper hasUnsavedChanges = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<OpenFile>> conflictingFile =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
@@ -36,8 +36,8 @@ final class OpenFiles {
     }
 
     /// True when text was changed and not saved.
-    ReadOnlyBooleanProperty dirtyProperty() {
-        return dirty.getReadOnlyProperty();
+    ReadOnlyBooleanProperty hasUnsavedChangesProperty() {
+        return hasUnsavedChanges.getReadOnlyProperty();
     }
 
     /// The first file with an unresolved conflict.
@@ -46,8 +46,8 @@ final class OpenFiles {
     }
 
     /// Replaces the open files.
-    void open(List<FileSnapshot> snapshots) {
-        setFiles(snapshots.stream().flatMap(each -> toOpenFile(each).stream()).toList());
+    void openSnapshots(List<FileSnapshot> snapshots) {
+        setFiles(snapshots.stream().flatMap(snapshot -> toOpenFile(snapshot).stream()).toList());
         displayedFile.set(files.get().stream().findFirst());
     }
 
@@ -57,30 +57,31 @@ final class OpenFiles {
         return conflictingFile.get().isPresent();
     }
 
-    void show(String name) {
+    void showFile(String fileName) {
         files.get().stream()
-                .filter(each -> each.name().equals(name) || each.shortName().equals(name))
+                .filter(openFile ->
+                        openFile.name().equals(fileName) || openFile.shortName().equals(fileName))
                 .findFirst()
-                .ifPresent(each -> displayedFile.set(Optional.of(each)));
+                .ifPresent(openFile -> displayedFile.set(Optional.of(openFile)));
     }
 
     void closeFile(OpenFile file) {
-        setFiles(files.get().stream().filter(each -> each != file).toList());
+        setFiles(files.get().stream().filter(openFile -> openFile != file).toList());
         displayedFile.set(files.get().stream().findFirst());
     }
 
     private static Optional<OpenFile> toOpenFile(FileSnapshot snapshot) {
-        return snapshot.text().map(text -> new OpenFile(snapshot.name(), text));
+        return snapshot.text().map(text -> new OpenFile(snapshot.fileName(), text));
     }
 
     private void setFiles(List<OpenFile> openFiles) {
-        var previous = files.get();
+        var previousFiles = files.get();
         files.set(List.copyOf(openFiles));
-        for (var each : openFiles) {
-            if (!previous.contains(each)) {
-                each.textProperty().subscribe(this::updateStatus);
-                each.savedProperty().subscribe(this::updateStatus);
-                each.conflictProperty().subscribe(this::updateStatus);
+        for (var openFile : openFiles) {
+            if (!previousFiles.contains(openFile)) {
+                openFile.textProperty().subscribe(this::updateStatus);
+                openFile.savedTextProperty().subscribe(this::updateStatus);
+                openFile.conflictProperty().subscribe(this::updateStatus);
             }
         }
         updateStatus();
@@ -88,49 +89,57 @@ final class OpenFiles {
 
     /// Applies the current disk contents, and returns true if any file has changed.
     boolean syncWithDisk(List<FileSnapshot> snapshots) {
-        var onDisk = new LinkedHashMap<String, FileSnapshot>();
-        snapshots.forEach(each -> onDisk.put(each.name(), each));
-        var readError = snapshots.size() == 1 ? snapshots.getFirst().problem() : "";
-        boolean anyReadable = snapshots.stream().anyMatch(each -> each.text().isPresent());
-        boolean anyChanged = false;
+        var snapshotsByName = new LinkedHashMap<String, FileSnapshot>();
+        snapshots.forEach(fileEntry -> snapshotsByName.put(fileEntry.fileName(), fileEntry));
+        var readError = snapshots.size() == 1 ? snapshots.getFirst().readError() : "";
+        boolean anyFileReadable =
+                snapshots.stream().anyMatch(fileEntry -> fileEntry.text().isPresent());
+        boolean anyFileChanged = false;
         var openFiles = new ArrayList<OpenFile>();
-        for (var each : files.get()) {
+        for (var fileEntry : files.get()) {
             var snapshot =
-                    Optional.ofNullable(onDisk.remove(each.name()))
-                            .orElse(new FileSnapshot(each.name(), Optional.empty(), readError));
+                    Optional.ofNullable(snapshotsByName.remove(fileEntry.name()))
+                            .orElse(
+                                    new FileSnapshot(
+                                            fileEntry.name(), Optional.empty(), readError));
             // Close a deleted file if it has no edits and other files remain.
-            boolean shouldClose = snapshot.isMissing() && anyReadable && !each.dirty();
-            anyChanged |= shouldClose || each.syncWithDisk(snapshot);
-            if (!shouldClose) {
-                openFiles.add(each);
+            boolean shouldCloseFile =
+                    snapshot.isMissing() && anyFileReadable && !fileEntry.hasUnsavedChanges();
+            anyFileChanged |= shouldCloseFile || fileEntry.syncWithDisk(snapshot);
+            if (!shouldCloseFile) {
+                openFiles.add(fileEntry);
             }
         }
-        onDisk.values().forEach(each -> toOpenFile(each).ifPresent(openFiles::add));
-        openFiles.sort(Comparator.comparing(each -> Path.of(each.name())));
+        snapshotsByName
+                .values()
+                .forEach(fileEntry -> toOpenFile(fileEntry).ifPresent(openFiles::add));
+        openFiles.sort(Comparator.comparing(fileEntry -> Path.of(fileEntry.name())));
         if (!openFiles.equals(files.get())) {
-            anyChanged = true;
+            anyFileChanged = true;
             setFiles(openFiles);
             if (displayedFile.get().filter(openFiles::contains).isEmpty()) {
                 displayedFile.set(openFiles.stream().findFirst());
             }
         }
         updateStatus();
-        return anyChanged;
+        return anyFileChanged;
     }
 
     /// Restores a file's backed-up edits. The next poll reports any conflict with the disk.
-    void recover(UnsavedEdits.Text backup) {
+    void restoreBackup(UnsavedEdits.UnsavedFile backup) {
         var existingFile =
-                files.get().stream().filter(each -> each.name().equals(backup.file())).findFirst();
+                files.get().stream()
+                        .filter(openFile -> openFile.name().equals(backup.fileName()))
+                        .findFirst();
         var file =
                 existingFile.orElseGet(() -> {
-                    var recoveredFile = new OpenFile(backup.file(), backup.disk());
+                    var recoveredFile = new OpenFile(backup.fileName(), backup.diskContents());
                     var updatedFiles = new ArrayList<>(files.get());
                     updatedFiles.add(recoveredFile);
                     setFiles(updatedFiles);
                     return recoveredFile;
                 });
-        file.recover(backup.disk(), backup.text());
+        file.restoreBackup(backup.diskContents(), backup.editedText());
         displayedFile.set(Optional.of(file));
         updateStatus();
     }
@@ -141,6 +150,6 @@ final class OpenFiles {
                 openFiles.stream()
                         .filter(it -> it.conflictProperty().get().isPresent())
                         .findFirst());
-        dirty.set(openFiles.stream().anyMatch(OpenFile::dirty));
+        hasUnsavedChanges.set(openFiles.stream().anyMatch(OpenFile::hasUnsavedChanges));
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.source.Problem.Severity;
+import dev.ironwright.workbench.source.SourceDiagnostic.Severity;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.geometry.Pos;
@@ -23,88 +23,99 @@ final class ProblemsView extends VBox {
 
     /// Moves the editor's caret to a source location.
     @FunctionalInterface
-    interface Jump {
-        void to(String file, int line, int column);
+    interface CaretMover {
+        void moveCaretTo(String filePath, int line, int column);
     }
 
     private static final double ROW_HEIGHT = 30;
-    private static final int MAX_LINES = 5;
+    private static final int MAX_VISIBLE_ROWS = 5;
 
-    private final ListView<Problem> list = new ListView<>();
-    private final Label count = Panes.heading("Problems");
-    private final Label reason = new Label();
-    private final Jump jump;
+    private final ListView<SourceDiagnostic> listView = new ListView<>();
+    private final Label headingLabel = Panes.headingLabel("Problems");
+    private final Label loadErrorLabel = new Label();
+    private final CaretMover caretMover;
 
-    ProblemsView(SourceViewModel model, Jump jump) {
-        this.jump = jump;
+    ProblemsView(SourceViewModel viewModel, CaretMover caretMover) {
+        this.caretMover = caretMover;
         getStyleClass().add("problems");
         setMinHeight(USE_PREF_SIZE);
         setMaxHeight(USE_PREF_SIZE);
-        var header = new HBox(count);
+        var header = new HBox(headingLabel);
         header.getStyleClass().add("pane-head");
         header.setAlignment(Pos.CENTER_LEFT);
-        reason.getStyleClass().add("problems-reason");
-        reason.setWrapText(true);
-        reason.setMinHeight(USE_PREF_SIZE);
-        list.getStyleClass().add("problems-list");
-        list.setFixedCellSize(ROW_HEIGHT);
-        list.setCellFactory(_ -> new Cell());
-        list.setOnMouseClicked(_ -> jumpToSelected());
-        list.setOnKeyPressed(event -> {
+        loadErrorLabel.getStyleClass().add("problems-reason");
+        loadErrorLabel.setWrapText(true);
+        loadErrorLabel.setMinHeight(USE_PREF_SIZE);
+        listView.getStyleClass().add("problems-list");
+        listView.setFixedCellSize(ROW_HEIGHT);
+        listView.setCellFactory(_ -> new ProblemCell());
+        listView.setOnMouseClicked(_ -> jumpToSelectedProblem());
+        listView.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                jumpToSelected();
+                jumpToSelectedProblem();
             }
         });
-        getChildren().addAll(header, reason, list);
-        model.problemsProperty().subscribe(problems -> show(problems, model.stateProperty().get()));
-        model.stateProperty().subscribe(state -> show(model.problemsProperty().get(), state));
+        getChildren().addAll(header, loadErrorLabel, listView);
+        viewModel
+                .diagnosticsProperty()
+                .subscribe(problems ->
+                        showProblems(problems, viewModel.compilationStateProperty().get()));
+        viewModel
+                .compilationStateProperty()
+                .subscribe(state -> showProblems(viewModel.diagnosticsProperty().get(), state));
     }
 
-    private void jumpToSelected() {
-        var problem = list.getSelectionModel().getSelectedItem();
+    private void jumpToSelectedProblem() {
+        var problem = listView.getSelectionModel().getSelectedItem();
         if (problem != null) {
-            jump.to(problem.file(), problem.line(), problem.column());
+            caretMover.moveCaretTo(problem.filePath(), problem.line(), problem.column());
         }
     }
 
-    private void show(List<Problem> problems, ModelState state) {
+    private void showProblems(List<SourceDiagnostic> problems, CompilationState state) {
         var loadError =
-                state instanceof ModelState.Broken(var message) && problems.isEmpty()
+                state instanceof CompilationState.LoadFailed(var message) && problems.isEmpty()
                         ? message
                         : "";
-        reason.setText(loadError);
-        Panes.show(reason, !loadError.isEmpty());
-        Panes.show(list, !problems.isEmpty());
-        Panes.show(this, !problems.isEmpty() || !loadError.isEmpty());
-        list.getItems().setAll(problems);
-        list.setPrefHeight(ROW_HEIGHT * Math.min(problems.size(), MAX_LINES) + 2);
-        count.setText(problems.isEmpty() ? "Problem" : "Problems (" + problems.size() + ")");
+        loadErrorLabel.setText(loadError);
+        Panes.setShown(loadErrorLabel, !loadError.isEmpty());
+        Panes.setShown(listView, !problems.isEmpty());
+        Panes.setShown(this, !problems.isEmpty() || !loadError.isEmpty());
+        listView.getItems().setAll(problems);
+        listView.setPrefHeight(ROW_HEIGHT * Math.min(problems.size(), MAX_VISIBLE_ROWS) + 2);
+        headingLabel.setText(problems.isEmpty() ? "Problem" : "Problems (" + problems.size() + ")");
     }
 
-    private static final class Cell extends ListCell<Problem> {
+    private static final class ProblemCell extends ListCell<SourceDiagnostic> {
 
-        private Cell() {
+        private ProblemCell() {
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable Problem problem, boolean empty) {
-            super.updateItem(problem, empty);
+        protected void updateItem(@Nullable SourceDiagnostic problem, boolean isEmpty) {
+            super.updateItem(problem, isEmpty);
             setText(null);
-            setGraphic(empty || problem == null ? null : line(problem));
-            setTooltip(empty || problem == null ? null : Buttons.tooltip(problem.message()));
+            setGraphic(isEmpty || problem == null ? null : createRow(problem));
+            setTooltip(
+                    isEmpty || problem == null ? null : Buttons.createTooltip(problem.message()));
         }
 
-        private static HBox line(Problem problem) {
-            var location = new Label(problem.location());
-            location.getStyleClass().add("problem-place");
-            location.setMinWidth(USE_PREF_SIZE);
-            var error = problem.severity() == Severity.ERROR;
-            var icon = Icons.of(error ? Feather.X_CIRCLE : Feather.ALERT_TRIANGLE);
-            icon.getStyleClass().add(error ? "icon-bad" : "icon-caution");
-            var line = new HBox(8, icon, location, new Label(problem.message().replace('\n', ' ')));
-            line.setAlignment(Pos.CENTER_LEFT);
-            return line;
+        private static HBox createRow(SourceDiagnostic problem) {
+            var locationLabel = new Label(problem.locationText());
+            locationLabel.getStyleClass().add("problem-place");
+            locationLabel.setMinWidth(USE_PREF_SIZE);
+            var isError = problem.severity() == Severity.ERROR;
+            var icon = Icons.of(isError ? Feather.X_CIRCLE : Feather.ALERT_TRIANGLE);
+            icon.getStyleClass().add(isError ? "icon-bad" : "icon-caution");
+            var row =
+                    new HBox(
+                            8,
+                            icon,
+                            locationLabel,
+                            new Label(problem.message().replace('\n', ' ')));
+            row.setAlignment(Pos.CENTER_LEFT);
+            return row;
         }
     }
 }

@@ -17,76 +17,83 @@ import org.kordamp.ikonli.feather.Feather;
 /// Prompts for a new name for the symbol at the caret. Escape closes it.
 final class RenameBar extends HBox {
 
-    private final SourceViewModel model;
-    private final TextField field = new TextField();
-    private final Label problem = new Label();
-    private @Nullable CodeArea area;
+    private final SourceViewModel viewModel;
+    private final TextField newNameField = new TextField();
+    private final Label errorLabel = new Label();
+    private @Nullable CodeArea codeArea;
     private @Nullable OpenFile file;
-    private int caret;
+    private int caretOffset;
 
-    RenameBar(SourceViewModel model) {
-        this.model = model;
+    RenameBar(SourceViewModel viewModel) {
+        this.viewModel = viewModel;
         getStyleClass().add("find-bar");
         setAlignment(Pos.CENTER_LEFT);
-        Panes.show(this, false);
-        field.setId("new-name");
-        field.setOnAction(_ -> rename());
-        HBox.setHgrow(field, Priority.ALWAYS);
-        problem.getStyleClass().add("form-problem");
-        problem.setId("rename-problem");
+        Panes.setShown(this, false);
+        newNameField.setId("new-name");
+        newNameField.setOnAction(_ -> renameSymbol());
+        HBox.setHgrow(newNameField, Priority.ALWAYS);
+        errorLabel.getStyleClass().add("form-problem");
+        errorLabel.setId("rename-problem");
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
                 close();
                 event.consume();
             }
         });
-        var name = Panes.heading("Rename to");
-        name.setLabelFor(field);
+        var promptLabel = Panes.headingLabel("Rename to");
+        promptLabel.setLabelFor(newNameField);
         getChildren()
                 .addAll(
-                        name,
-                        field,
-                        problem,
-                        Buttons.icon(Feather.CHECK, "Rename in all files (Enter)", this::rename),
-                        Buttons.icon(Feather.X, "Close (Esc)", this::close));
+                        promptLabel,
+                        newNameField,
+                        errorLabel,
+                        Buttons.iconButton(
+                                Feather.CHECK, "Rename in all files (Enter)", this::renameSymbol),
+                        Buttons.iconButton(Feather.X, "Close (Esc)", this::close));
     }
 
-    void open(CodeArea editor, OpenFile target) {
-        area = editor;
-        file = target;
-        caret = editor.getCaretPosition();
-        field.setText(wordAt(editor.getText(), caret));
-        problem.setText("");
-        Panes.show(this, true);
-        field.requestFocus();
-        field.selectAll();
+    void open(CodeArea editor, OpenFile targetFile) {
+        codeArea = editor;
+        file = targetFile;
+        caretOffset = editor.getCaretPosition();
+        newNameField.setText(wordAt(editor.getText(), caretOffset));
+        errorLabel.setText("");
+        Panes.setShown(this, true);
+        newNameField.requestFocus();
+        newNameField.selectAll();
     }
 
-    private static String wordAt(String text, int caret) {
-        int start = caret;
-        int end = caret;
-        while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
-            start--;
+    private static String wordAt(String text, int caretOffset) {
+        int wordStart = caretOffset;
+        int wordEnd = caretOffset;
+        while (wordStart > 0 && Character.isJavaIdentifierPart(text.charAt(wordStart - 1))) {
+            wordStart--;
         }
-        while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {
-            end++;
+        while (wordEnd < text.length() && Character.isJavaIdentifierPart(text.charAt(wordEnd))) {
+            wordEnd++;
         }
-        return text.substring(start, end);
+        return text.substring(wordStart, wordEnd);
     }
 
-    private void rename() {
-        var target = file;
-        if (target != null) {
-            problem.setText("…");
-            model.assistance()
-                    .rename(target, caret, field.getText().strip(), this::close, problem::setText);
+    private void renameSymbol() {
+        var targetFile = file;
+        if (targetFile != null) {
+            errorLabel.setText("…");
+            viewModel
+                    .codeAssistance()
+                    .renameSymbol(
+                            targetFile,
+                            caretOffset,
+                            newNameField.getText().strip(),
+                            this::close,
+                            errorLabel::setText);
         }
     }
 
     private void close() {
-        Panes.show(this, false);
-        if (area != null) {
-            area.requestFocus();
+        Panes.setShown(this, false);
+        if (codeArea != null) {
+            codeArea.requestFocus();
         }
     }
 }

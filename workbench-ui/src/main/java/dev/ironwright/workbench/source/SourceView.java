@@ -2,9 +2,9 @@ package dev.ironwright.workbench.source;
 
 import com.google.common.base.Suppliers;
 
-import dev.ironwright.workbench.code.CodeBox;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.code.JavaCodeEditor;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -24,160 +24,177 @@ import java.util.function.Supplier;
 /// The model editor, with compiler diagnostics and the description of the open variant.
 public final class SourceView extends VBox {
 
-    private final SourceViewModel model;
-    private final Map<OpenFile, CodeBox> boxes = new HashMap<>();
+    private final SourceViewModel viewModel;
+    private final Map<OpenFile, JavaCodeEditor> editorsByFile = new HashMap<>();
     private Optional<OpenFile> displayedFile = Optional.empty();
-    private final Supplier<FindBar> find =
+    private final Supplier<FindBar> lazyFindBar =
             Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
-    private final Supplier<RenameBar> rename;
-    private final CompletionList completions;
-    private final Label variantDescription = new Label();
-    private final StackPane editor = new StackPane();
-    private final StackPane body = new StackPane();
+    private final Supplier<RenameBar> lazyRenameBar;
+    private final CompletionPopup completionPopup;
+    private final Label variantDescriptionLabel = new Label();
+    private final StackPane editorPane = new StackPane();
+    private final StackPane bodyPane = new StackPane();
 
-    /// @param saveCopy saves a copy of the model and opens it
-    /// @param saveEditorVersion saves the shown text elsewhere, because another program has changed the file
-    public SourceView(SourceViewModel model, Runnable saveCopy, Runnable saveEditorVersion) {
-        this.model = model;
-        rename = Suppliers.memoize(() -> insertAboveEditor(new RenameBar(model)));
-        completions = new CompletionList(model);
+    /// @param onSaveCopy saves a copy of the model and opens it
+    /// @param onSaveEditorVersion saves the shown text elsewhere, because another program has
+    ///     changed the file
+    public SourceView(
+            SourceViewModel viewModel, Runnable onSaveCopy, Runnable onSaveEditorVersion) {
+        this.viewModel = viewModel;
+        lazyRenameBar = Suppliers.memoize(() -> insertAboveEditor(new RenameBar(viewModel)));
+        completionPopup = new CompletionPopup(viewModel);
         getStyleClass().add("source");
-        variantDescription.setWrapText(true);
-        variantDescription.setMaxWidth(Double.MAX_VALUE);
-        variantDescription.setMinHeight(USE_PREF_SIZE);
-        variantDescription.getStyleClass().add("story");
-        var problems = new ProblemsView(model, this::jump);
-        Panes.addWhenShown(body, editor, completions, placeholder());
-        VBox.setVgrow(body, Priority.ALWAYS);
-        model.filesProperty().subscribe(openFiles -> boxes.keySet().retainAll(openFiles));
-        model.fileProperty().subscribe(this::show);
-        model.stateProperty().subscribe(_ -> showVariant());
-        model.saveLocationProperty()
-                .subscribe(location ->
-                        boxes.values().forEach(it -> it.area().setEditable(location.isPresent())));
-        model.problemsProperty().subscribe(_ -> boxes.forEach(this::markProblems));
+        variantDescriptionLabel.setWrapText(true);
+        variantDescriptionLabel.setMaxWidth(Double.MAX_VALUE);
+        variantDescriptionLabel.setMinHeight(USE_PREF_SIZE);
+        variantDescriptionLabel.getStyleClass().add("story");
+        var problemsView = new ProblemsView(viewModel, this::jumpTo);
+        Panes.addWhenShown(bodyPane, editorPane, completionPopup, createPlaceholder());
+        VBox.setVgrow(bodyPane, Priority.ALWAYS);
+        viewModel
+                .openFilesProperty()
+                .subscribe(openFiles -> editorsByFile.keySet().retainAll(openFiles));
+        viewModel.displayedFileProperty().subscribe(this::showFile);
+        viewModel.compilationStateProperty().subscribe(_ -> showVariant());
+        viewModel
+                .saveLocationProperty()
+                .subscribe(saveLocation ->
+                        editorsByFile
+                                .values()
+                                .forEach(
+                                        it -> it.codeArea().setEditable(saveLocation.isPresent())));
+        viewModel.diagnosticsProperty().subscribe(_ -> editorsByFile.forEach(this::markProblems));
         Panes.addWhenShown(
                 this,
-                new SourceHead(model, saveCopy),
-                new EditConflictView(model, saveEditorVersion),
-                variantDescription,
-                body,
-                problems);
+                new EditorHeader(viewModel, onSaveCopy),
+                new EditConflictView(viewModel, onSaveEditorVersion),
+                variantDescriptionLabel,
+                bodyPane,
+                problemsView);
     }
 
     /// Inserts a bar directly above the editor, and returns the bar.
     private <T extends Node> T insertAboveEditor(T bar) {
-        getChildren().add(getChildren().indexOf(body), bar);
+        getChildren().add(getChildren().indexOf(bodyPane), bar);
         return bar;
     }
 
     /// Opens the find bar.
-    public void find() {
+    public void openFindBar() {
         if (displayedFile.isPresent()) {
-            find.get().open(false);
+            lazyFindBar.get().open(false);
         }
     }
 
     /// Opens the find bar, with a replacement field if the model is editable.
-    public void replace() {
+    public void openReplaceBar() {
         if (displayedFile.isPresent()) {
-            find.get().open(model.saveLocationProperty().get().isPresent());
+            lazyFindBar.get().open(viewModel.saveLocationProperty().get().isPresent());
         }
     }
 
     /// Prompts for a new name for the symbol at the caret.
-    public void rename() {
-        if (model.saveLocationProperty().get().isPresent()) {
-            displayedFile.ifPresent(file -> rename.get().open(currentEditor().area(), file));
+    public void openRenameBar() {
+        if (viewModel.saveLocationProperty().get().isPresent()) {
+            displayedFile.ifPresent(
+                    file -> lazyRenameBar.get().open(currentEditor().codeArea(), file));
         }
     }
 
     /// Shows a file, and moves the caret to this location.
-    public void jump(String file, int line, int column) {
-        model.show(file);
-        currentEditor().jump(new CodeBox.Location(line, column));
+    public void jumpTo(String file, int line, int column) {
+        viewModel.showFile(file);
+        currentEditor().jumpTo(new JavaCodeEditor.Location(line, column));
     }
 
-    private EmptyPane placeholder() {
+    private PlaceholderPane createPlaceholder() {
         var pane =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.FILE_TEXT,
                         "No model is open",
                         "Select a protocol in the library, create one with Ctrl+N, or"
                                 + " open a .java file with Ctrl+O. Then press F5 to check it.");
-        model.fileProperty().subscribe(file -> Panes.show(pane, file.isEmpty()));
+        viewModel.displayedFileProperty().subscribe(file -> Panes.setShown(pane, file.isEmpty()));
         return pane;
     }
 
-    private void show(Optional<OpenFile> file) {
+    private void showFile(Optional<OpenFile> file) {
         displayedFile = file;
-        Panes.show(editor, file.isPresent());
-        editor.getChildren().setAll(file.map(_ -> currentEditor()).stream().toList());
+        Panes.setShown(editorPane, file.isPresent());
+        editorPane.getChildren().setAll(file.map(_ -> currentEditor()).stream().toList());
         showVariant();
     }
 
     /// Returns the editor of the displayed file. Each file has its own caret and undo history.
-    private CodeBox currentEditor() {
+    private JavaCodeEditor currentEditor() {
         return displayedFile
-                .map(file -> boxes.computeIfAbsent(file, this::createEditor))
-                .orElseGet(CodeBox::new);
+                .map(file -> editorsByFile.computeIfAbsent(file, this::createEditor))
+                .orElseGet(JavaCodeEditor::new);
     }
 
-    private CodeBox createEditor(OpenFile file) {
-        var box = new CodeBox();
-        box.show(file.textProperty().get());
-        box.area().setEditable(model.saveLocationProperty().get().isPresent());
-        box.area().textProperty().subscribe(file.textProperty()::set);
-        file.textProperty().subscribe(box::replaceText);
-        completions.attachTo(box.area(), file);
-        markProblems(file, box);
-        return box;
+    private JavaCodeEditor createEditor(OpenFile file) {
+        var codeEditor = new JavaCodeEditor();
+        codeEditor.loadText(file.textProperty().get());
+        codeEditor.codeArea().setEditable(viewModel.saveLocationProperty().get().isPresent());
+        codeEditor.codeArea().textProperty().subscribe(file.textProperty()::set);
+        file.textProperty().subscribe(codeEditor::replaceText);
+        completionPopup.attachTo(codeEditor.codeArea(), file);
+        markProblems(file, codeEditor);
+        return codeEditor;
     }
 
     private void showVariant() {
         if (displayedFile.isEmpty()) {
-            Panes.show(variantDescription, false);
+            Panes.setShown(variantDescriptionLabel, false);
             return;
         }
-        var variant = model.variant();
-        Panes.show(variantDescription, variant.isPresent());
+        var variant = viewModel.variant();
+        Panes.setShown(variantDescriptionLabel, variant.isPresent());
         // Join the description's lines, so that it wraps to the pane's width.
-        variant.ifPresent(current ->
-                variantDescription.setText(
-                        current.story().strip().replaceAll("(?<!\n)\n(?!\n)", " ")));
-        var blocks =
+        variant.ifPresent(currentVariant ->
+                variantDescriptionLabel.setText(
+                        currentVariant.story().strip().replaceAll("(?<!\n)\n(?!\n)", " ")));
+        var changedRanges =
                 displayedFile
                         .flatMap(file ->
-                                variant.map(current ->
-                                        ChangedLines.of(current, file.textProperty().get())))
+                                variant.map(currentVariant ->
+                                        ChangedLines.locate(
+                                                currentVariant, file.textProperty().get())))
                         .orElse(List.of());
         currentEditor()
                 .markLines(
-                        blocks.stream()
-                                .map(b -> new CodeBox.Lines(b.first(), b.last(), "changed-line"))
+                        changedRanges.stream()
+                                .map(range ->
+                                        new JavaCodeEditor.LineRange(
+                                                range.firstLine(),
+                                                range.lastLine(),
+                                                "changed-line"))
                                 .toList());
-        blocks.stream()
+        changedRanges.stream()
                 .findFirst()
-                .ifPresent(b -> currentEditor().reveal(Math.max(1, b.first() - 6), b.last()));
+                .ifPresent(range ->
+                        currentEditor()
+                                .revealLines(Math.max(1, range.firstLine() - 6), range.lastLine()));
     }
 
-    private void markProblems(OpenFile file, CodeBox box) {
-        var marks = new LinkedHashMap<CodeBox.Location, String>();
-        model.problemsProperty().get().stream()
+    private void markProblems(OpenFile file, JavaCodeEditor codeEditor) {
+        var stylesByLocation = new LinkedHashMap<JavaCodeEditor.Location, String>();
+        viewModel.diagnosticsProperty().get().stream()
                 .filter(problem -> problem.line() > 0)
                 .filter(problem -> isInFile(problem, file))
                 .forEach(problem ->
-                        marks.putIfAbsent(
-                                new CodeBox.Location(problem.line(), problem.column()),
-                                style(problem)));
-        box.markLocations(marks);
+                        stylesByLocation.putIfAbsent(
+                                new JavaCodeEditor.Location(problem.line(), problem.column()),
+                                styleClassFor(problem)));
+        codeEditor.markLocations(stylesByLocation);
     }
 
-    private static boolean isInFile(Problem problem, OpenFile file) {
-        return problem.file().equals(file.name()) || problem.file().equals(file.shortName());
+    private static boolean isInFile(SourceDiagnostic problem, OpenFile file) {
+        return problem.filePath().equals(file.name())
+                || problem.filePath().equals(file.shortName());
     }
 
-    private static String style(Problem problem) {
+    private static String styleClassFor(SourceDiagnostic problem) {
         return switch (problem.severity()) {
             case ERROR -> "code-error";
             case WARNING -> "code-warning";

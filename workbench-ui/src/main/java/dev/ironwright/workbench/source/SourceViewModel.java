@@ -3,8 +3,8 @@ package dev.ironwright.workbench.source;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ObjectProperty;
@@ -23,33 +23,34 @@ import java.util.function.Consumer;
 /// files.
 public final class SourceViewModel {
 
-    private final Services.Opener modelOpener;
+    private final BackendServices.ModelLoader modelLoader;
     private final Threads threads;
     private final ReadOnlyStringWrapper modelNameOrPath = new ReadOnlyStringWrapper("");
-    private final OpenFiles files = new OpenFiles();
-    private final ReadOnlyObjectWrapper<ModelState> state =
-            new ReadOnlyObjectWrapper<>(new ModelState.None());
-    private final ReadOnlyObjectWrapper<List<Problem>> problems =
+    private final OpenFiles openFiles = new OpenFiles();
+    private final ReadOnlyObjectWrapper<CompilationState> compilationState =
+            new ReadOnlyObjectWrapper<>(new CompilationState.NoModel());
+    private final ReadOnlyObjectWrapper<List<SourceDiagnostic>> diagnostics =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Path>> saveLocation =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private DependencyFiles dependencies = DependencyFiles.NOTHING;
-    private Optional<Consumer<Loaded>> pendingCallback = Optional.empty();
-    private final CodeAssistance assistance;
+    private DependencyFiles dependencies = DependencyFiles.NONE;
+    private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
+    private final CodeAssistance codeAssistance;
     private boolean pollInProgress;
-    private final BackgroundJob<Void> job;
+    private final BackgroundJob<Void> compileJob;
     private int pollCount;
 
-    public SourceViewModel(Services.Opener modelOpener, Threads threads) {
-        this.modelOpener = modelOpener;
+    public SourceViewModel(BackendServices.ModelLoader modelLoader, Threads threads) {
+        this.modelLoader = modelLoader;
         this.threads = threads;
-        job = new BackgroundJob<>(threads);
-        assistance = new CodeAssistance(files, threads);
-        state.subscribe(now -> now.ready().ifPresent(assistance::setCompiledModel));
+        compileJob = new BackgroundJob<>(threads);
+        codeAssistance = new CodeAssistance(openFiles, threads);
+        compilationState.subscribe(
+                newState -> newState.compiledModel().ifPresent(codeAssistance::setCompiledModel));
     }
 
-    CodeAssistance assistance() {
-        return assistance;
+    CodeAssistance codeAssistance() {
+        return codeAssistance;
     }
 
     /// The open model's command-line name, or an empty string.
@@ -57,27 +58,27 @@ public final class SourceViewModel {
         return modelNameOrPath.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<List<OpenFile>> filesProperty() {
-        return files.filesProperty();
+    public ReadOnlyObjectProperty<List<OpenFile>> openFilesProperty() {
+        return openFiles.filesProperty();
     }
 
     /// The file that the editor shows.
-    public ObjectProperty<Optional<OpenFile>> fileProperty() {
-        return files.displayedFileProperty();
+    public ObjectProperty<Optional<OpenFile>> displayedFileProperty() {
+        return openFiles.displayedFileProperty();
     }
 
-    public ReadOnlyObjectProperty<ModelState> stateProperty() {
-        return state.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<CompilationState> compilationStateProperty() {
+        return compilationState.getReadOnlyProperty();
     }
 
     /// Errors and warnings of the last compilation, in the order of the text.
-    public ReadOnlyObjectProperty<List<Problem>> problemsProperty() {
-        return problems.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<SourceDiagnostic>> diagnosticsProperty() {
+        return diagnostics.getReadOnlyProperty();
     }
 
     /// True when text was changed and not saved.
-    public ReadOnlyBooleanProperty dirtyProperty() {
-        return files.dirtyProperty();
+    public ReadOnlyBooleanProperty hasUnsavedChangesProperty() {
+        return openFiles.hasUnsavedChangesProperty();
     }
 
     /// The file or folder to save to; empty for a read-only model.
@@ -87,72 +88,72 @@ public final class SourceViewModel {
 
     /// A file that another program has changed as well, and that waits for the user's decision.
     public ReadOnlyObjectProperty<Optional<OpenFile>> conflictingFileProperty() {
-        return files.conflictingFileProperty();
+        return openFiles.conflictingFileProperty();
     }
 
     /// The seeded bug or configuration that is open, when it is one.
     public Optional<Variant> variant() {
-        return state.get().ready().flatMap(Loaded::variant);
+        return compilationState.get().compiledModel().flatMap(Loaded::variant);
     }
 
     /// Opens a model by its name, file, folder or jar, discarding unsaved edits.
-    public void open(String modelToLoad) {
-        assistance.reset();
-        pendingCallback = Optional.empty();
+    public void openModel(String modelToLoad) {
+        codeAssistance.reset();
+        pendingOnModelReady = Optional.empty();
         modelNameOrPath.set(modelToLoad);
-        dependencies = DependencyFiles.NOTHING;
-        compile(result -> {
-            saveLocation.set(result.saveLocation());
-            files.open(result.files());
-            applyLoadResult(result);
+        dependencies = DependencyFiles.NONE;
+        compile(loadResult -> {
+            saveLocation.set(loadResult.saveLocation());
+            openFiles.openSnapshots(loadResult.fileSnapshots());
+            applyLoadResult(loadResult);
         });
     }
 
     /// Opens a model, and restores its backed-up edits.
     ///
-    /// @param callback runs once the edits are in the editor
-    public void recover(UnsavedEdits backup, Runnable callback) {
+    /// @param onRestored runs once the edits are in the editor
+    public void restoreBackup(UnsavedEdits backup, Runnable onRestored) {
         modelNameOrPath.set(backup.modelNameOrPath());
-        dependencies = DependencyFiles.NOTHING;
-        compile(result -> {
+        dependencies = DependencyFiles.NONE;
+        compile(loadResult -> {
             // Set the location even if the file was deleted, so that it can be saved again.
             saveLocation.set(Optional.of(Path.of(backup.modelNameOrPath())));
-            files.open(result.files());
-            applyLoadResult(result);
-            backup.texts().forEach(files::recover);
-            callback.run();
+            openFiles.openSnapshots(loadResult.fileSnapshots());
+            applyLoadResult(loadResult);
+            backup.unsavedFiles().forEach(openFiles::restoreBackup);
+            onRestored.run();
             pollForChanges();
         });
     }
 
     /// Compiles the files on disk in the background, and passes the result to the callback.
     /// The result is discarded if a newer compilation has started meanwhile.
-    private void compile(Consumer<ModelLoadResult> callback) {
+    private void compile(Consumer<ModelLoadResult> onCompiled) {
         var modelToLoad = modelNameOrPath.get();
-        state.set(new ModelState.Compiling());
-        job.start(
-                () -> ModelLoadResult.of(modelToLoad, () -> modelOpener.open(modelToLoad)),
-                result -> {
-                    dependencies = result.dependencies();
-                    callback.accept(result);
+        compilationState.set(new CompilationState.Compiling());
+        compileJob.start(
+                () -> ModelLoadResult.loadModel(modelToLoad, () -> modelLoader.open(modelToLoad)),
+                loadResult -> {
+                    dependencies = loadResult.dependencies();
+                    onCompiled.accept(loadResult);
                     runPendingCallback();
                 },
-                this::fail);
+                this::reportLoadFailure);
     }
 
     private void runPendingCallback() {
-        var callback = pendingCallback;
-        pendingCallback = Optional.empty();
-        if (state.get() instanceof ModelState.Ready) {
-            callback.ifPresent(this::withCurrentModel);
+        var onModelReady = pendingOnModelReady;
+        pendingOnModelReady = Optional.empty();
+        if (compilationState.get() instanceof CompilationState.Ready) {
+            onModelReady.ifPresent(this::withCurrentModel);
         }
     }
 
     /// Polls for external changes, reloading and recompiling unedited files.
     public void pollForChanges() {
-        if (!pollInProgress && !(state.get() instanceof ModelState.Compiling)) {
-            checkDisk(changed -> {
-                if (changed && !files.dirtyProperty().get()) {
+        if (!pollInProgress && !(compilationState.get() instanceof CompilationState.Compiling)) {
+            checkDiskForChanges(changedOnDisk -> {
+                if (changedOnDisk && !openFiles.hasUnsavedChangesProperty().get()) {
                     reload(_ -> {});
                 }
             });
@@ -162,198 +163,203 @@ public final class SourceViewModel {
     /// Checks in the background whether the open files or their dependencies have changed on
     /// disk.
     ///
-    /// @param callback receives true if any file changed; not called if a newer load or check
+    /// @param onChecked receives true if any file changed; not called if a newer load or check
     /// has started meanwhile
-    private void checkDisk(Consumer<Boolean> callback) {
-        var location = saveLocation.get();
-        var previous = dependencies;
-        if (location.isEmpty() && previous.equals(DependencyFiles.NOTHING)) {
-            callback.accept(false);
+    private void checkDiskForChanges(Consumer<Boolean> onChecked) {
+        var savePath = saveLocation.get();
+        var previousDependencies = dependencies;
+        if (savePath.isEmpty() && previousDependencies.equals(DependencyFiles.NONE)) {
+            onChecked.accept(false);
             return;
         }
         pollInProgress = true;
-        var isCurrent = job.stillCurrent();
-        int number = ++pollCount;
+        var isRunStillCurrent = compileJob.isRunStillCurrent();
+        int pollNumber = ++pollCount;
         threads.submit(
                 () ->
                         new DiskState(
-                                location.isPresent()
-                                        ? FileSnapshot.readAll(location.get())
+                                savePath.isPresent()
+                                        ? FileSnapshot.readAll(savePath.get())
                                         : List.of(),
-                                previous.refreshed()),
-                disk -> {
+                                previousDependencies.withCurrentHashes()),
+                diskState -> {
                     pollInProgress = false;
-                    if (isCurrent.getAsBoolean() && number == pollCount) {
+                    if (isRunStillCurrent.getAsBoolean() && pollNumber == pollCount) {
                         boolean filesChanged =
-                                location.isPresent() && files.syncWithDisk(disk.files());
-                        callback.accept(filesChanged || !disk.dependencies().equals(previous));
+                                savePath.isPresent()
+                                        && openFiles.syncWithDisk(diskState.fileSnapshots());
+                        onChecked.accept(
+                                filesChanged
+                                        || !diskState.dependencies().equals(previousDependencies));
                     }
                 },
-                thrown -> {
+                failure -> {
                     pollInProgress = false;
-                    threads.failed().accept(thrown);
+                    threads.failureHandler().accept(failure);
                 });
     }
 
-    private record DiskState(List<FileSnapshot> files, DependencyFiles dependencies) {}
+    private record DiskState(List<FileSnapshot> fileSnapshots, DependencyFiles dependencies) {}
 
     /// Reloads and recompiles the model, keeping the same file displayed.
-    private void reload(Consumer<Loaded> callback) {
-        compile(result -> {
-            if (result.saveLocation().isPresent()) {
-                files.syncWithDisk(result.files());
-            } else if (!result.files().isEmpty()) {
-                var displayedName = files.displayedFileProperty().get().map(OpenFile::name);
-                files.open(result.files());
-                displayedName.ifPresent(this::show);
+    private void reload(Consumer<Loaded> onModelReady) {
+        compile(loadResult -> {
+            if (loadResult.saveLocation().isPresent()) {
+                openFiles.syncWithDisk(loadResult.fileSnapshots());
+            } else if (!loadResult.fileSnapshots().isEmpty()) {
+                var displayedName = openFiles.displayedFileProperty().get().map(OpenFile::name);
+                openFiles.openSnapshots(loadResult.fileSnapshots());
+                displayedName.ifPresent(this::showFile);
             }
-            problems.set(result.problems());
-            state.set(result.state());
-            state.get().ready().ifPresent(callback);
+            diagnostics.set(loadResult.problems());
+            compilationState.set(loadResult.compilationState());
+            compilationState.get().compiledModel().ifPresent(onModelReady);
         });
     }
 
     /// Saves edits, reloads external changes, waits for compilation and passes the model to
-    /// `callback`. Does not call `callback` if there is a conflict or a compilation error.
-    public void withCurrentModel(Consumer<Loaded> callback) {
-        if (state.get() instanceof ModelState.Compiling) {
-            pendingCallback = Optional.of(callback);
+    /// `onModelReady`. Does not call `onModelReady` if there is a conflict or a compilation error.
+    public void withCurrentModel(Consumer<Loaded> onModelReady) {
+        if (compilationState.get() instanceof CompilationState.Compiling) {
+            pendingOnModelReady = Optional.of(onModelReady);
             return;
         }
-        if (files.dirtyProperty().get()) {
-            save(callback);
+        if (openFiles.hasUnsavedChangesProperty().get()) {
+            saveAndCompile(onModelReady);
             return;
         }
-        checkDisk(changed -> {
-            if (files.showConflict()) {
+        checkDiskForChanges(changedOnDisk -> {
+            if (openFiles.showConflict()) {
                 return;
             }
-            if (changed) {
-                reload(callback);
+            if (changedOnDisk) {
+                reload(onModelReady);
             } else {
-                state.get().ready().ifPresent(callback);
+                compilationState.get().compiledModel().ifPresent(onModelReady);
             }
         });
     }
 
     /// Saves what was changed, then compiles it.
-    public void save() {
-        save(_ -> {});
+    public void saveAndCompile() {
+        saveAndCompile(_ -> {});
     }
 
     /// Saves edits, compiles the model and, if that succeeds, passes it to the callback.
-    public void save(Consumer<Loaded> callback) {
+    public void saveAndCompile(Consumer<Loaded> onModelReady) {
         if (saveLocation.get().isEmpty()) {
-            state.get().ready().ifPresent(callback);
+            compilationState.get().compiledModel().ifPresent(onModelReady);
             return;
         }
-        write(() ->
-                compile(result -> {
-                    files.syncWithDisk(result.files());
-                    applyLoadResult(result);
-                    state.get().ready().ifPresent(callback);
+        writeEdits(() ->
+                compile(loadResult -> {
+                    openFiles.syncWithDisk(loadResult.fileSnapshots());
+                    applyLoadResult(loadResult);
+                    compilationState.get().compiledModel().ifPresent(onModelReady);
                 }));
     }
 
     /// Saves edits, and then runs the callback. Writes nothing if another program has changed
     /// one of the files.
-    public void write(Runnable callback) {
-        if (files.showConflict()) {
+    public void writeEdits(Runnable onWritten) {
+        if (openFiles.showConflict()) {
             return;
         }
         var edits = unsavedFiles().stream().map(OpenFile::pendingEdit).toList();
-        var previous = state.get();
-        job.discard();
-        var isCurrent = job.stillCurrent();
-        state.set(new ModelState.Compiling());
+        var previousState = compilationState.get();
+        compileJob.discardRun();
+        var isRunStillCurrent = compileJob.isRunStillCurrent();
+        compilationState.set(new CompilationState.Compiling());
         threads.submit(
-                () -> FileEdit.write(edits),
+                () -> FileEdit.writeAllOrNone(edits),
                 conflicts -> {
                     if (conflicts.isEmpty()) {
-                        edits.forEach(edit -> edit.file().markSaved(edit.after()));
+                        edits.forEach(edit -> edit.file().markSaved(edit.newContents()));
                     } else {
-                        conflicts.forEach((file, onDisk) -> file.syncWithDisk(onDisk));
+                        conflicts.forEach((file, diskSnapshot) -> file.syncWithDisk(diskSnapshot));
                     }
-                    files.updateStatus();
-                    if (isCurrent.getAsBoolean()) {
-                        state.set(previous);
-                        continueOrRetry(conflicts.isEmpty(), callback);
+                    openFiles.updateStatus();
+                    if (isRunStillCurrent.getAsBoolean()) {
+                        compilationState.set(previousState);
+                        continueOrRetrySave(conflicts.isEmpty(), onWritten);
                     }
                 },
-                thrown -> {
-                    pendingCallback = Optional.empty();
-                    state.set(previous);
-                    threads.failed().accept(thrown);
+                failure -> {
+                    pendingOnModelReady = Optional.empty();
+                    compilationState.set(previousState);
+                    threads.failureHandler().accept(failure);
                 });
     }
 
     /// Continues after an attempt to save. If the files were written, runs the callback. If a
     /// file had changed on disk, shows the conflict to the user, or saves again if there is no
     /// conflict.
-    private void continueOrRetry(boolean wasWritten, Runnable callback) {
+    private void continueOrRetrySave(boolean wasWritten, Runnable onWritten) {
         if (wasWritten) {
-            callback.run();
-        } else if (files.showConflict()) {
-            pendingCallback = Optional.empty();
+            onWritten.run();
+        } else if (openFiles.showConflict()) {
+            pendingOnModelReady = Optional.empty();
         } else {
-            write(callback);
+            writeEdits(onWritten);
         }
     }
 
-    private void fail(Throwable thrown) {
-        pendingCallback = Optional.empty();
-        state.set(new ModelState.Broken(String.valueOf(thrown.getMessage())));
-        threads.failed().accept(thrown);
+    private void reportLoadFailure(Throwable failure) {
+        pendingOnModelReady = Optional.empty();
+        compilationState.set(new CompilationState.LoadFailed(String.valueOf(failure.getMessage())));
+        threads.failureHandler().accept(failure);
     }
 
     /// Resolves a conflict so that the next save overwrites the version on disk.
-    public void keepMine(OpenFile file) {
-        file.keepMine();
-        files.updateStatus();
+    public void keepEditorVersion(OpenFile file) {
+        file.keepEditorVersion();
+        openFiles.updateStatus();
     }
 
     /// Resolves a conflict by loading the version on disk. The editor can undo this.
-    public void takeTheirs(OpenFile file) {
-        file.takeTheirs();
-        if (!files.dirtyProperty().get()) {
+    public void takeDiskVersion(OpenFile file) {
+        file.takeDiskVersion();
+        if (!openFiles.hasUnsavedChangesProperty().get()) {
             reload(_ -> {});
         }
     }
 
     /// Closes a file that no longer exists, discarding its text.
     public void closeFile(OpenFile file) {
-        files.closeFile(file);
+        openFiles.closeFile(file);
         pollForChanges();
     }
 
     /// Discards all unsaved edits.
-    public void discard() {
-        files.filesProperty().get().forEach(OpenFile::discard);
-        files.updateStatus();
+    public void discardEdits() {
+        openFiles.filesProperty().get().forEach(OpenFile::discardEdits);
+        openFiles.updateStatus();
     }
 
     /// Marks the source location of a model error that a search found.
-    public void markError(Loaded model, Mistake error) {
-        var problem = Problem.of(error, model.sources().files());
-        var span = model.sources().locate(error.site());
-        problems.set(List.of(span.map(problem::at).orElse(problem)));
+    public void markError(Loaded loadedModel, Mistake error) {
+        var problem = SourceDiagnostic.of(error, loadedModel.sources().files());
+        var span = loadedModel.sources().locate(error.site());
+        diagnostics.set(List.of(span.map(problem::movedTo).orElse(problem)));
     }
 
     public List<OpenFile> unsavedFiles() {
-        return files.filesProperty().get().stream().filter(OpenFile::dirty).toList();
+        return openFiles.filesProperty().get().stream()
+                .filter(OpenFile::hasUnsavedChanges)
+                .toList();
     }
 
-    private void applyLoadResult(ModelLoadResult result) {
-        problems.set(result.problems());
-        state.set(result.state());
-        result.problems().stream()
-                .filter(each -> each.severity() == Problem.Severity.ERROR)
+    private void applyLoadResult(ModelLoadResult loadResult) {
+        diagnostics.set(loadResult.problems());
+        compilationState.set(loadResult.compilationState());
+        loadResult.problems().stream()
+                .filter(diagnostic -> diagnostic.severity() == SourceDiagnostic.Severity.ERROR)
                 .findFirst()
-                .ifPresent(first -> show(first.file()));
+                .ifPresent(firstError -> showFile(firstError.filePath()));
     }
 
     /// Shows the file with this name, when it is open.
-    public void show(String name) {
-        files.show(name);
+    public void showFile(String fileName) {
+        openFiles.showFile(fileName);
     }
 }

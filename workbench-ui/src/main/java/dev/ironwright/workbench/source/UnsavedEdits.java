@@ -16,57 +16,60 @@ import java.util.Properties;
 /// A backup of unsaved edits, for crash recovery.
 ///
 /// @param modelNameOrPath the command-line name of the edited model
-public record UnsavedEdits(String modelNameOrPath, List<Text> texts) {
+public record UnsavedEdits(String modelNameOrPath, List<UnsavedFile> unsavedFiles) {
 
     /// One file's unsaved text and the on-disk version on which it is based.
-    public record Text(String file, FileText disk, String text) {}
+    public record UnsavedFile(String fileName, FileText diskContents, String editedText) {}
 
     public UnsavedEdits {
-        texts = List.copyOf(texts);
+        unsavedFiles = List.copyOf(unsavedFiles);
     }
 
-    static UnsavedEdits of(String modelNameOrPath, List<OpenFile> files) {
+    static UnsavedEdits of(String modelNameOrPath, List<OpenFile> openFiles) {
         return new UnsavedEdits(
                 modelNameOrPath,
-                files.stream()
-                        .map(it -> new Text(it.name(), it.disk(), it.textProperty().get()))
+                openFiles.stream()
+                        .map(it ->
+                                new UnsavedFile(
+                                        it.name(), it.diskContents(), it.textProperty().get()))
                         .toList());
     }
 
-    void write(Path backup) throws IOException {
-        var values = new Properties();
-        values.setProperty("model", modelNameOrPath);
-        for (int i = 0; i < texts.size(); i++) {
-            var text = texts.get(i);
-            values.setProperty(i + ".file", text.file());
-            values.setProperty(i + ".text", text.text());
-            values.setProperty(i + ".disk", text.disk().raw());
-            values.setProperty(i + ".charset", text.disk().charset().name());
-            values.setProperty(i + ".marked", String.valueOf(text.disk().hasByteOrderMark()));
+    void write(Path backupFile) throws IOException {
+        var properties = new Properties();
+        properties.setProperty("model", modelNameOrPath);
+        for (int i = 0; i < unsavedFiles.size(); i++) {
+            var unsavedFile = unsavedFiles.get(i);
+            properties.setProperty(i + ".file", unsavedFile.fileName());
+            properties.setProperty(i + ".text", unsavedFile.editedText());
+            properties.setProperty(i + ".disk", unsavedFile.diskContents().rawText());
+            properties.setProperty(i + ".charset", unsavedFile.diskContents().charset().name());
+            properties.setProperty(
+                    i + ".marked", String.valueOf(unsavedFile.diskContents().hasByteOrderMark()));
         }
         var bytes = new ByteArrayOutputStream();
-        values.store(bytes, "Unsaved Ironwright edits, for crash recovery");
-        SafeFileWriter.write(backup, bytes.toByteArray());
+        properties.store(bytes, "Unsaved Ironwright edits, for crash recovery");
+        SafeFileWriter.write(backupFile, bytes.toByteArray());
     }
 
-    static UnsavedEdits read(Path backup) throws IOException {
-        var values = new Properties();
-        try (var reader = Files.newBufferedReader(backup, StandardCharsets.ISO_8859_1)) {
-            values.load(reader);
+    static UnsavedEdits read(Path backupFile) throws IOException {
+        var properties = new Properties();
+        try (var reader = Files.newBufferedReader(backupFile, StandardCharsets.ISO_8859_1)) {
+            properties.load(reader);
         }
-        var texts = new ArrayList<Text>();
-        for (int i = 0; values.containsKey(i + ".file"); i++) {
-            var disk =
+        var unsavedFiles = new ArrayList<UnsavedFile>();
+        for (int i = 0; properties.containsKey(i + ".file"); i++) {
+            var diskContents =
                     new FileText(
-                            values.getProperty(i + ".disk", ""),
-                            Charset.forName(values.getProperty(i + ".charset", "UTF-8")),
-                            Boolean.parseBoolean(values.getProperty(i + ".marked")));
-            texts.add(
-                    new Text(
-                            values.getProperty(i + ".file"),
-                            disk,
-                            values.getProperty(i + ".text", "")));
+                            properties.getProperty(i + ".disk", ""),
+                            Charset.forName(properties.getProperty(i + ".charset", "UTF-8")),
+                            Boolean.parseBoolean(properties.getProperty(i + ".marked")));
+            unsavedFiles.add(
+                    new UnsavedFile(
+                            properties.getProperty(i + ".file"),
+                            diskContents,
+                            properties.getProperty(i + ".text", "")));
         }
-        return new UnsavedEdits(values.getProperty("model", ""), texts);
+        return new UnsavedEdits(properties.getProperty("model", ""), unsavedFiles);
     }
 }

@@ -12,34 +12,36 @@ import java.util.stream.Stream;
 /// Draws the application icon, three connected hosts, in several sizes.
 public final class AppIcon {
 
-    private static final Color BACKGROUND = Color.web("#0969da");
+    private static final Color BACKGROUND_COLOUR = Color.web("#0969da");
 
     private AppIcon() {}
 
     /// The icon in the sizes that window managers use. For the fx thread.
-    public static List<Image> images() {
-        return Stream.of(16, 32, 64, 128, 256).map(AppIcon::image).toList();
+    public static List<Image> imagesInAllSizes() {
+        return Stream.of(16, 32, 64, 128, 256).map(AppIcon::renderImage).toList();
     }
 
-    private static Image image(int size) {
-        var canvas = new Canvas(size, size);
-        paint(canvas.getGraphicsContext2D(), size);
-        var parameters = new SnapshotParameters();
-        parameters.setFill(Color.TRANSPARENT);
-        return canvas.snapshot(parameters, null);
+    private static Image renderImage(int sizePixels) {
+        var canvas = new Canvas(sizePixels, sizePixels);
+        paint(canvas.getGraphicsContext2D(), sizePixels);
+        var snapshotParameters = new SnapshotParameters();
+        snapshotParameters.setFill(Color.TRANSPARENT);
+        return canvas.snapshot(snapshotParameters, null);
     }
 
-    private static void paint(GraphicsContext graphics, double size) {
-        graphics.setFill(BACKGROUND);
-        graphics.fillRoundRect(0, 0, size, size, size * 0.4, size * 0.4);
+    private static void paint(GraphicsContext graphics, double sizePixels) {
+        graphics.setFill(BACKGROUND_COLOUR);
+        graphics.fillRoundRect(0, 0, sizePixels, sizePixels, sizePixels * 0.4, sizePixels * 0.4);
         graphics.setStroke(Color.WHITE);
-        graphics.setLineWidth(Math.max(1, size * 0.06));
-        graphics.strokeLine(size * 0.28, size * 0.3, size * 0.72, size * 0.5);
-        graphics.strokeLine(size * 0.72, size * 0.5, size * 0.28, size * 0.72);
+        graphics.setLineWidth(Math.max(1, sizePixels * 0.06));
+        graphics.strokeLine(
+                sizePixels * 0.28, sizePixels * 0.3, sizePixels * 0.72, sizePixels * 0.5);
+        graphics.strokeLine(
+                sizePixels * 0.72, sizePixels * 0.5, sizePixels * 0.28, sizePixels * 0.72);
         graphics.setFill(Color.WHITE);
-        drawHost(graphics, size * 0.28, size * 0.3, size * 0.11);
-        drawHost(graphics, size * 0.72, size * 0.5, size * 0.13);
-        drawHost(graphics, size * 0.28, size * 0.72, size * 0.11);
+        drawHost(graphics, sizePixels * 0.28, sizePixels * 0.3, sizePixels * 0.11);
+        drawHost(graphics, sizePixels * 0.72, sizePixels * 0.5, sizePixels * 0.13);
+        drawHost(graphics, sizePixels * 0.28, sizePixels * 0.72, sizePixels * 0.11);
     }
 
     private static void drawHost(GraphicsContext graphics, double x, double y, double radius) {

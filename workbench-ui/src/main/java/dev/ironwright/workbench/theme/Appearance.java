@@ -11,20 +11,20 @@ import javafx.scene.Parent;
 /// Holds the current theme and zoom level, and applies the style sheets.
 public final class Appearance {
 
-    private static final double MIN_SCALE = 0.7;
-    private static final double MAX_SCALE = 3;
+    private static final double MIN_ZOOM_FACTOR = 0.7;
+    private static final double MAX_ZOOM_FACTOR = 3;
     private static final double ZOOM_STEP = 1.15;
 
     private final ReadOnlyObjectWrapper<Theme> theme;
     private final ObservableValue<Palette> palette;
-    private final ReadOnlyDoubleWrapper scale = new ReadOnlyDoubleWrapper(1);
+    private final ReadOnlyDoubleWrapper zoomFactor = new ReadOnlyDoubleWrapper(1);
 
     public Appearance(Theme initialTheme) {
         theme = new ReadOnlyObjectWrapper<>(initialTheme);
         palette = theme.map(Theme::palette);
         // Set this before any control is created, or JavaFX loads its default sheet too.
-        theme.subscribe(
-                current -> Application.setUserAgentStylesheet(current.userAgentStylesheet()));
+        theme.subscribe(currentTheme ->
+                Application.setUserAgentStylesheet(currentTheme.userAgentStylesheet()));
     }
 
     public ReadOnlyObjectProperty<Theme> themeProperty() {
@@ -37,23 +37,27 @@ public final class Appearance {
     }
 
     /// The zoom factor; 1 is the normal size.
-    public ReadOnlyDoubleProperty scaleProperty() {
-        return scale.getReadOnlyProperty();
+    public ReadOnlyDoubleProperty zoomFactorProperty() {
+        return zoomFactor.getReadOnlyProperty();
     }
 
     /// Sets the zoom factor, rounded and clamped to the supported range.
-    public void scale(double requestedScale) {
-        if (Double.isFinite(requestedScale)) {
-            scale.set(Math.clamp(Math.round(requestedScale * 20) / 20.0, MIN_SCALE, MAX_SCALE));
+    public void setZoomFactor(double requestedZoom) {
+        if (Double.isFinite(requestedZoom)) {
+            zoomFactor.set(
+                    Math.clamp(
+                            Math.round(requestedZoom * 20) / 20.0,
+                            MIN_ZOOM_FACTOR,
+                            MAX_ZOOM_FACTOR));
         }
     }
 
     public void zoomIn() {
-        scale(scale.get() * ZOOM_STEP);
+        setZoomFactor(zoomFactor.get() * ZOOM_STEP);
     }
 
     public void zoomOut() {
-        scale(scale.get() / ZOOM_STEP);
+        setZoomFactor(zoomFactor.get() / ZOOM_STEP);
     }
 
     public void toggleTheme() {
@@ -61,8 +65,8 @@ public final class Appearance {
     }
 
     /// Styles this root now and whenever the theme changes.
-    public void style(Parent root) {
-        var sheet =
+    public void applyStyleSheets(Parent root) {
+        var styleSheetUrl =
                 Appearance.class
                         .getResource("/dev/ironwright/workbench/theme/workbench.css")
                         .toExternalForm();
@@ -70,12 +74,12 @@ public final class Appearance {
         root.sceneProperty()
                 .subscribe(scene -> {
                     if (scene != null) {
-                        scene.getStylesheets().setAll(sheet);
+                        scene.getStylesheets().setAll(styleSheetUrl);
                     }
                 });
-        theme.subscribe(current -> {
-            root.getStyleClass().removeAll(Theme.LIGHT.label(), Theme.DARK.label());
-            root.getStyleClass().add(current.label());
+        theme.subscribe(currentTheme -> {
+            root.getStyleClass().removeAll(Theme.LIGHT.settingsName(), Theme.DARK.settingsName());
+            root.getStyleClass().add(currentTheme.settingsName());
         });
     }
 }

@@ -15,8 +15,8 @@ public final class Icons {
 
     /// Returns an icon with a CSS class that sets its size or colour.
     public static FontIcon of(Feather icon, String styleClass) {
-        var node = of(icon);
-        node.getStyleClass().add(styleClass);
-        return node;
+        var iconNode = of(icon);
+        iconNode.getStyleClass().add(styleClass);
+        return iconNode;
     }
 }

@@ -6,23 +6,23 @@ import java.util.List;
 
 /// Theme colours for canvas drawings, which CSS cannot style.
 ///
-/// @param surface the background
-/// @param band the background of headers and alternate rows
-/// @param text primary text
-/// @param muted secondary text
-/// @param line rules and grids
-/// @param accent the selection
-/// @param danger failing steps and lost packets
-/// @param lanes the colours assigned to host roles, in rotation
+/// @param backgroundColour the background
+/// @param headerBackground the background of headers and alternate rows
+/// @param textColour primary text
+/// @param mutedTextColour secondary text
+/// @param gridLineColour rules and grids
+/// @param accentColour the selection
+/// @param errorColour failing steps and lost packets
+/// @param roleColours the colours assigned to host roles, in rotation
 public record Palette(
-        Color surface,
-        Color band,
-        Color text,
-        Color muted,
-        Color line,
-        Color accent,
-        Color danger,
-        List<Color> lanes) {
+        Color backgroundColour,
+        Color headerBackground,
+        Color textColour,
+        Color mutedTextColour,
+        Color gridLineColour,
+        Color accentColour,
+        Color errorColour,
+        List<Color> roleColours) {
 
     static final Palette LIGHT =
             new Palette(
@@ -33,7 +33,7 @@ public record Palette(
                     Color.web("#d0d7de"),
                     Color.web("#0969da"),
                     Color.web("#cf222e"),
-                    colours("#0969da", "#8250df", "#1a7f37", "#bf5700", "#0e7490", "#bf3989"));
+                    parseColours("#0969da", "#8250df", "#1a7f37", "#bf5700", "#0e7490", "#bf3989"));
 
     static final Palette DARK =
             new Palette(
@@ -44,27 +44,27 @@ public record Palette(
                     Color.web("#30363d"),
                     Color.web("#58a6ff"),
                     Color.web("#ff7b72"),
-                    colours("#58a6ff", "#bc8cff", "#56d364", "#f0883e", "#39c5cf", "#f778ba"));
+                    parseColours("#58a6ff", "#bc8cff", "#56d364", "#f0883e", "#39c5cf", "#f778ba"));
 
     public Palette {
-        lanes = List.copyOf(lanes);
+        roleColours = List.copyOf(roleColours);
     }
 
-    private static List<Color> colours(String... web) {
-        return List.of(web).stream().map(Color::web).toList();
+    private static List<Color> parseColours(String... hexCodes) {
+        return List.of(hexCodes).stream().map(Color::web).toList();
     }
 
     public boolean isDark() {
-        return surface.getBrightness() < 0.5;
+        return backgroundColour.getBrightness() < 0.5;
     }
 
     /// Returns the colour of the role with this index.
-    public Color lane(int role) {
-        return lanes.get(Math.floorMod(role, lanes.size()));
+    public Color roleColour(int roleIndex) {
+        return roleColours.get(Math.floorMod(roleIndex, roleColours.size()));
     }
 
     /// Returns a colour blended with the background, at an opacity from 0 to 1.
-    public Color blend(Color colour, double opacity) {
-        return surface.interpolate(colour, opacity);
+    public Color blendWithBackground(Color colour, double opacity) {
+        return backgroundColour.interpolate(colour, opacity);
     }
 }

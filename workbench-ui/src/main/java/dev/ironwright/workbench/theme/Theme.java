@@ -31,12 +31,12 @@ public enum Theme {
     }
 
     /// Returns the theme's name in the settings, which is also the root node's style class.
-    public String label() {
+    public String settingsName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /// Returns the theme with this label, or the light theme if the label is unknown.
-    public static Theme of(String label) {
-        return label.equals(DARK.label()) ? DARK : LIGHT;
+    public static Theme fromSettingsName(String settingsName) {
+        return settingsName.equals(DARK.settingsName()) ? DARK : LIGHT;
     }
 }

@@ -18,58 +18,61 @@ import java.time.format.DateTimeFormatter;
 /// A menu for selecting a second trace to compare with the displayed one.
 final class CompareMenu extends MenuButton {
 
-    private static final String TIP = "Compare with another execution";
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final String TOOLTIP_TEXT = "Compare with another execution";
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    private final TraceViewModel model;
-    private final Command compareWithFile;
+    private final TraceViewModel viewModel;
+    private final Command compareWithFileCommand;
 
-    /// @param compareWithFile the command that compares with a trace file
-    CompareMenu(TraceViewModel model, Command compareWithFile) {
+    /// @param compareWithFileCommand the command that compares with a trace file
+    CompareMenu(TraceViewModel viewModel, Command compareWithFileCommand) {
         super("", Icons.of(Feather.COLUMNS));
-        this.model = model;
-        this.compareWithFile = compareWithFile;
+        this.viewModel = viewModel;
+        this.compareWithFileCommand = compareWithFileCommand;
         setId("compare");
         getStyleClass()
                 .addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow", "icon-menu");
-        setTooltip(Buttons.tooltip(TIP));
-        setAccessibleText(TIP);
-        model.choicesProperty().subscribe(this::rebuildItems);
-        model.displayedTraceProperty().subscribe(this::rebuildItems);
-        model.earlierProperty().subscribe(this::rebuildItems);
-        model.comparison().comparedTraceProperty().subscribe(this::rebuildItems);
+        setTooltip(Buttons.createTooltip(TOOLTIP_TEXT));
+        setAccessibleText(TOOLTIP_TEXT);
+        viewModel.availableTracesProperty().subscribe(this::rebuildItems);
+        viewModel.displayedTraceProperty().subscribe(this::rebuildItems);
+        viewModel.earlierTracesProperty().subscribe(this::rebuildItems);
+        viewModel.comparison().comparedTraceProperty().subscribe(this::rebuildItems);
         rebuildItems();
     }
 
     private void rebuildItems() {
         getItems().clear();
-        model.choicesProperty().get().stream()
-                .filter(it -> model.displayedTraceProperty().get().filter(it::equals).isEmpty())
-                .forEach(it -> add(it, ""));
-        for (var earlierTrace : model.earlierProperty().get()) {
-            add(earlierTrace.trace(), ", shown until " + TIME.format(earlierTrace.shownUntil()));
+        viewModel.availableTracesProperty().get().stream()
+                .filter(it -> viewModel.displayedTraceProperty().get().filter(it::equals).isEmpty())
+                .forEach(it -> addTraceItem(it, ""));
+        for (var earlierTrace : viewModel.earlierTracesProperty().get()) {
+            addTraceItem(
+                    earlierTrace.trace(),
+                    ", shown until " + TIME_FORMAT.format(earlierTrace.shownUntil()));
         }
         if (!getItems().isEmpty()) {
             getItems().add(new SeparatorMenuItem());
         }
-        getItems().add(compareWithFile.menuItem());
-        if (model.comparison().comparedTraceProperty().get().isPresent()) {
+        getItems().add(compareWithFileCommand.createMenuItem());
+        if (viewModel.comparison().comparedTraceProperty().get().isPresent()) {
             var closeItem = new MenuItem("Close the comparison");
-            closeItem.setOnAction(_ -> model.comparison().clear());
+            closeItem.setOnAction(_ -> viewModel.comparison().clear());
             getItems().add(closeItem);
         }
     }
 
-    private void add(DisplayedTrace trace, String suffix) {
-        var item = new MenuItem(name(trace) + suffix);
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> model.compareWith(trace));
-        getItems().add(item);
+    private void addTraceItem(DisplayedTrace trace, String labelSuffix) {
+        var menuItem = new MenuItem(traceLabel(trace) + labelSuffix);
+        menuItem.setMnemonicParsing(false);
+        menuItem.setOnAction(_ -> viewModel.compareWith(trace));
+        getItems().add(menuItem);
     }
 
     /// Returns a trace's label, such as `paxos violates Agreement, 18 steps`.
-    static String name(DisplayedTrace trace) {
+    static String traceLabel(DisplayedTrace trace) {
         return "%s %s, %d steps"
-                .formatted(trace.subject().name(), trace.title(), trace.trace().length() - 1);
+                .formatted(
+                        trace.configuredModel().name(), trace.title(), trace.trace().length() - 1);
     }
 }

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.sequence.SequenceView;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -20,57 +20,67 @@ import org.kordamp.ikonli.feather.Feather;
 /// difference.
 final class ComparisonView extends VBox {
 
-    private final TraceViewModel model;
-    private final Label name = Panes.heading("");
+    private final TraceViewModel viewModel;
+    private final Label traceNameLabel = Panes.headingLabel("");
 
-    ComparisonView(TraceViewModel model, ObservableValue<Palette> palette, SequenceView primary) {
-        this.model = model;
-        var comparison = model.comparison();
-        var diagram = new SequenceView(comparison, palette);
-        primary.hidden()
+    ComparisonView(
+            TraceViewModel viewModel,
+            ObservableValue<Palette> palette,
+            SequenceDiagramView primaryDiagram) {
+        this.viewModel = viewModel;
+        var comparison = viewModel.comparison();
+        var diagram = new SequenceDiagramView(comparison, palette);
+        primaryDiagram
+                .hiddenHosts()
                 .addListener(
                         (javafx.collections.SetChangeListener<String>)
                                 change -> {
                                     if (change.wasAdded()) {
-                                        diagram.hidden().add(change.getElementAdded());
+                                        diagram.hiddenHosts().add(change.getElementAdded());
                                     } else {
-                                        diagram.hidden().remove(change.getElementRemoved());
+                                        diagram.hiddenHosts().remove(change.getElementRemoved());
                                     }
                                 });
         VBox.setVgrow(diagram, Priority.ALWAYS);
-        name.setMinWidth(0);
-        name.setTooltip(new Tooltip());
-        name.getTooltip().textProperty().bind(name.textProperty());
-        var divergence =
-                Buttons.link("", () -> model.select(comparison.divergenceProperty().get()));
-        divergence.setId("divergence");
+        traceNameLabel.setMinWidth(0);
+        traceNameLabel.setTooltip(new Tooltip());
+        traceNameLabel.getTooltip().textProperty().bind(traceNameLabel.textProperty());
+        var divergenceLink =
+                Buttons.linkButton(
+                        "",
+                        () ->
+                                viewModel.selectState(
+                                        comparison.divergenceStepIndexProperty().get()));
+        divergenceLink.setId("divergence");
         var header =
                 new HBox(
-                        name,
+                        traceNameLabel,
                         Panes.spacer(),
-                        divergence,
-                        Buttons.icon(Feather.X, "Close the comparison", comparison::clear));
+                        divergenceLink,
+                        Buttons.iconButton(Feather.X, "Close the comparison", comparison::clear));
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         getChildren().addAll(header, diagram);
         comparison
                 .comparedTraceProperty()
-                .subscribe(value -> name.setText(value.map(CompareMenu::name).orElse("")));
+                .subscribe(newValue ->
+                        traceNameLabel.setText(newValue.map(CompareMenu::traceLabel).orElse("")));
         comparison
-                .divergenceProperty()
-                .subscribe(value -> {
-                    int step = value.intValue();
-                    int steps = Math.max(lastStep(), comparison.last());
-                    divergence.setText(
-                            step > steps
+                .divergenceStepIndexProperty()
+                .subscribe(newValue -> {
+                    int divergenceStep = newValue.intValue();
+                    int maxStepIndex = Math.max(lastStepIndex(), comparison.lastStepIndex());
+                    divergenceLink.setText(
+                            divergenceStep > maxStepIndex
                                     ? "Identical steps"
-                                    : "Traces differ from step " + TraceTree.number(step));
-                    divergence.setDisable(step > steps);
-                    Panes.show(divergence, step >= 0);
+                                    : "Traces differ from step "
+                                            + TraceTree.displayNumber(divergenceStep));
+                    divergenceLink.setDisable(divergenceStep > maxStepIndex);
+                    Panes.setShown(divergenceLink, divergenceStep >= 0);
                 });
     }
 
-    private int lastStep() {
-        return model.stepsProperty().get().size() - 1;
+    private int lastStepIndex() {
+        return viewModel.stepRowsProperty().get().size() - 1;
     }
 }

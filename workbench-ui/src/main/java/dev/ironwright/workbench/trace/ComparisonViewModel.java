@@ -1,16 +1,16 @@
 package dev.ironwright.workbench.trace;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequencer;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
-import dev.ironwright.workbench.trace.model.Divergence;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.StepRow;
+import dev.ironwright.workbench.trace.model.TraceDivergence;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -22,15 +22,15 @@ import java.util.function.IntConsumer;
 /// Holds the second trace of a comparison. Its selected step follows that of the first trace.
 final class ComparisonViewModel extends AbstractTraceSelection {
 
-    private final BackgroundJob<Void> job;
-    private final IntConsumer onSelect;
+    private final BackgroundJob<Void> divergenceJob;
+    private final IntConsumer onStepSelected;
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> comparedTrace =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// @param onSelect receives the step that the user selects in the second trace
-    ComparisonViewModel(Threads threads, IntConsumer onSelect) {
-        job = new BackgroundJob<>(threads);
-        this.onSelect = onSelect;
+    /// @param onStepSelected receives the step that the user selects in the second trace
+    ComparisonViewModel(Threads threads, IntConsumer onStepSelected) {
+        divergenceJob = new BackgroundJob<>(threads);
+        this.onStepSelected = onStepSelected;
     }
 
     ReadOnlyObjectProperty<Optional<DisplayedTrace>> comparedTraceProperty() {
@@ -38,60 +38,62 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     }
 
     /// Shows a second trace, and finds its first difference from the primary one.
-    void show(DisplayedTrace otherTrace, DisplayedTrace primary) {
+    void showComparison(DisplayedTrace otherTrace, DisplayedTrace primaryTrace) {
         clear();
         var trace = otherTrace.trace();
-        var instance = otherTrace.subject().instance();
-        failing.set(otherTrace.endsInFailure());
-        steps.set(StepRow.of(trace, instance, Optional.of(otherTrace.ending())));
-        sequence.set(Sequencer.of(trace, instance).looping(otherTrace.loop()));
+        var instance = otherTrace.configuredModel().instance();
+        endsInFailure.set(otherTrace.endsInFailure());
+        stepRows.set(StepRow.rowsOf(trace, instance, Optional.of(otherTrace.outcome())));
+        sequenceDiagram.set(
+                SequenceDiagramBuilder.of(trace, instance).withLoopTo(otherTrace.loopStartIndex()));
         comparedTrace.set(Optional.of(otherTrace));
-        job.start(
-                () -> Divergence.of(primary, otherTrace),
-                index -> divergence.set(index.orElse(Integer.MAX_VALUE)));
+        divergenceJob.start(
+                () -> TraceDivergence.firstDifferingIndex(primaryTrace, otherTrace),
+                divergenceIndex ->
+                        divergenceStepIndex.set(divergenceIndex.orElse(Integer.MAX_VALUE)));
     }
 
     /// Closes the comparison.
     void clear() {
-        job.discard();
+        divergenceJob.discardRun();
         comparedTrace.set(Optional.empty());
-        divergence.set(-1);
-        folded.set(List.of());
-        steps.set(List.of());
-        sequence.set(Sequence.EMPTY);
-        selected.set(0);
-        cards.set(List.of());
-        network.set(List.of());
+        divergenceStepIndex.set(-1);
+        collapsedRuns.set(List.of());
+        stepRows.set(List.of());
+        sequenceDiagram.set(SequenceDiagram.EMPTY);
+        selectedStateIndex.set(0);
+        stateCards.set(List.of());
+        packetLines.set(List.of());
     }
 
     /// Collapses these runs of repeated steps.
-    void fold(List<RepeatedSteps> repetitions) {
-        folded.set(repetitions);
-        selectClamped(selected.get());
+    void collapseRepetitions(List<RepeatedSteps> repetitions) {
+        collapsedRuns.set(repetitions);
+        selectClamped(selectedStateIndex.get());
     }
 
     /// Selects this step, or the last one if the trace is shorter.
-    void selectClamped(int step) {
+    void selectClamped(int stepIndex) {
         comparedTrace
                 .get()
                 .ifPresent(it -> {
-                    int index = Math.clamp(step, 0, last());
-                    selected.set(index);
+                    int stateIndex = Math.clamp(stepIndex, 0, lastStepIndex());
+                    selectedStateIndex.set(stateIndex);
                     var states = it.trace().states();
-                    var before = previousState(states);
-                    cards.set(StateCard.of(before, states.get(index)));
-                    network.set(PacketLine.of(before, states.get(index)));
+                    var stateBefore = previousState(states);
+                    stateCards.set(StateCard.cardsFor(stateBefore, states.get(stateIndex)));
+                    packetLines.set(PacketLine.linesFor(stateBefore, states.get(stateIndex)));
                 });
     }
 
-    int last() {
-        return Math.max(0, steps.get().size() - 1);
+    int lastStepIndex() {
+        return Math.max(0, stepRows.get().size() - 1);
     }
 
     @Override
-    public void select(int state) {
-        if (state >= 0 && state <= last()) {
-            onSelect.accept(state);
+    public void selectState(int stateIndex) {
+        if (stateIndex >= 0 && stateIndex <= lastStepIndex()) {
+            onStepSelected.accept(stateIndex);
         }
     }
 }

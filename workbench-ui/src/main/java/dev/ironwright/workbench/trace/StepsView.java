@@ -6,7 +6,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
-import dev.ironwright.workbench.trace.model.DisplayedTrace.Ending;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.StepRow;
 
@@ -32,47 +32,52 @@ import java.util.Optional;
 /// Lists a trace's steps with their arguments, hosts and messages.
 final class StepsView extends ListView<StepRow> {
 
-    StepsView(TraceViewModel model) {
+    StepsView(TraceViewModel viewModel) {
         getStyleClass().add("steps");
         setAccessibleText("Steps");
-        setCellFactory(_ -> new Cell(model));
-        model.watches()
+        setCellFactory(_ -> new StepCell(viewModel));
+        viewModel
+                .watchList()
                 .watchesProperty()
                 .subscribe(_ -> {
                     refresh();
-                    syncSelection(model);
+                    syncSelection(viewModel);
                 });
-        model.matchingStepsProperty().subscribe(rows -> getItems().setAll(rows));
-        model.selectedProperty().subscribe(_ -> syncSelection(model));
-        model.matchingStepsProperty().subscribe(_ -> syncSelection(model));
-        heightProperty().subscribe(_ -> syncSelection(model));
-        widthProperty().subscribe(_ -> syncSelection(model));
+        viewModel.matchingStepsProperty().subscribe(rows -> getItems().setAll(rows));
+        viewModel.selectedStateIndexProperty().subscribe(_ -> syncSelection(viewModel));
+        viewModel.matchingStepsProperty().subscribe(_ -> syncSelection(viewModel));
+        heightProperty().subscribe(_ -> syncSelection(viewModel));
+        widthProperty().subscribe(_ -> syncSelection(viewModel));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                int step = model.selectedProperty().get();
-                model.foldedAt(step).or(() -> model.unfoldedAt(step)).ifPresent(model::toggle);
+                int stepIndex = viewModel.selectedStateIndexProperty().get();
+                viewModel
+                        .collapsedRunAt(stepIndex)
+                        .or(() -> viewModel.expandedRunAt(stepIndex))
+                        .ifPresent(viewModel::toggleCollapsed);
                 event.consume();
             }
         });
         getSelectionModel()
                 .selectedItemProperty()
-                .subscribe(
-                        row -> Optional.ofNullable(row).ifPresent(it -> model.select(it.index())));
+                .subscribe(row ->
+                        Optional.ofNullable(row)
+                                .ifPresent(it -> viewModel.selectState(it.stateIndex())));
     }
 
-    private void syncSelection(TraceViewModel model) {
-        int state = model.selectedProperty().get();
-        int index = Iterables.indexOf(getItems(), row -> row.index() == state);
-        if (index < 0) {
+    private void syncSelection(TraceViewModel viewModel) {
+        int stateIndex = viewModel.selectedStateIndexProperty().get();
+        int rowIndex = Iterables.indexOf(getItems(), row -> row.stateIndex() == stateIndex);
+        if (rowIndex < 0) {
             getSelectionModel().clearSelection(); // The search filter hides this step.
         } else {
-            getSelectionModel().select(index);
+            getSelectionModel().select(rowIndex);
             // Scroll twice, because a cell gets its real height only once it is visible.
-            Panes.afterLayout(
+            Panes.runAfterLayout(
                     this,
                     () -> {
-                        scrollToRow(index);
-                        Panes.afterLayout(this, () -> scrollToRow(index));
+                        scrollToRow(rowIndex);
+                        Panes.runAfterLayout(this, () -> scrollToRow(rowIndex));
                     });
         }
     }
@@ -80,48 +85,53 @@ final class StepsView extends ListView<StepRow> {
     /// Scrolls as little as possible to show the row with this index.
     private void scrollToRow(int index) {
         if (index < getItems().size()
-                && lookup(".virtual-flow") instanceof VirtualFlow<?> flow
-                && !isFullyVisible(flow, index)) {
-            flow.scrollTo(index);
+                && lookup(".virtual-flow") instanceof VirtualFlow<?> virtualFlow
+                && !isFullyVisible(virtualFlow, index)) {
+            virtualFlow.scrollTo(index);
         }
     }
 
     /// Returns true if the row at `index` is on screen and is neither the first nor the last
     /// visible row, which may be cut off.
-    private static boolean isFullyVisible(VirtualFlow<?> flow, int index) {
-        var first = flow.getFirstVisibleCell();
-        var last = flow.getLastVisibleCell();
-        return first != null && last != null && first.getIndex() < index && index < last.getIndex();
+    private static boolean isFullyVisible(VirtualFlow<?> virtualFlow, int index) {
+        var firstVisibleCell = virtualFlow.getFirstVisibleCell();
+        var lastVisibleCell = virtualFlow.getLastVisibleCell();
+        return firstVisibleCell != null
+                && lastVisibleCell != null
+                && firstVisibleCell.getIndex() < index
+                && index < lastVisibleCell.getIndex();
     }
 
-    private static final class Cell extends ListCell<StepRow> {
+    private static final class StepCell extends ListCell<StepRow> {
 
-        private final TraceViewModel model;
-        private final Tooltip tip = Buttons.tooltip("");
+        private final TraceViewModel viewModel;
+        private final Tooltip tooltip = Buttons.createTooltip("");
 
-        private Cell(TraceViewModel model) {
-            this.model = model;
+        private StepCell(TraceViewModel viewModel) {
+            this.viewModel = viewModel;
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable StepRow row, boolean empty) {
-            super.updateItem(row, empty);
+        protected void updateItem(@Nullable StepRow row, boolean isEmpty) {
+            super.updateItem(row, isEmpty);
             setText(null);
-            setGraphic(empty || row == null ? null : graphic(row));
-            tip.setText(row == null ? "" : row.title() + "\n" + row.detail());
-            setTooltip(empty || row == null || row.detail().isEmpty() ? null : tip);
+            setGraphic(isEmpty || row == null ? null : createGraphic(row));
+            tooltip.setText(row == null ? "" : row.title() + "\n" + row.messageDetail());
+            setTooltip(isEmpty || row == null || row.messageDetail().isEmpty() ? null : tooltip);
             getStyleClass().removeAll("step-failing", "step-reached", "step-again");
-            Optional.ofNullable(empty ? null : row)
-                    .flatMap(Cell::styleClassOf)
+            Optional.ofNullable(isEmpty ? null : row)
+                    .flatMap(StepCell::styleClassOf)
                     .ifPresent(getStyleClass()::add);
         }
 
         private static Optional<String> styleClassOf(StepRow row) {
-            return row.inCycle() ? Optional.of("step-again") : row.ending().flatMap(Cell::style);
+            return row.inCycle()
+                    ? Optional.of("step-again")
+                    : row.outcome().flatMap(StepCell::endingStyleClass);
         }
 
-        private static Optional<String> style(Ending ending) {
+        private static Optional<String> endingStyleClass(TraceOutcome ending) {
             return switch (ending) {
                 case REACHED -> Optional.of("step-reached");
                 case CLOSEST_TO_GOAL -> Optional.empty();
@@ -130,90 +140,102 @@ final class StepsView extends ListView<StepRow> {
             };
         }
 
-        private Node graphic(StepRow row) {
-            var repetition = model.foldedAt(row.index());
-            return repetition.isPresent() ? foldedRow(repetition.get()) : line(row);
+        private Node createGraphic(StepRow row) {
+            var repetition = viewModel.collapsedRunAt(row.stateIndex());
+            return repetition.isPresent() ? createFoldedRow(repetition.get()) : createRow(row);
         }
 
-        private Node foldedRow(RepeatedSteps repetition) {
-            var steps = model.stepsProperty().get();
-            return line(
+        private Node createFoldedRow(RepeatedSteps repetition) {
+            var steps = viewModel.stepRowsProperty().get();
+            return createRow(
                     new StepRow(
-                            repetition.last(),
+                            repetition.lastStepIndex(),
                             repetition.title(),
-                            repetition.hosts(steps),
-                            steps.get(repetition.first()).role(),
+                            repetition.joinedHostNames(steps),
+                            steps.get(repetition.firstStepIndex()).roleIndex(),
                             "steps %d to %d"
                                     .formatted(
-                                            TraceTree.number(repetition.first()),
-                                            TraceTree.number(repetition.last())),
+                                            TraceTree.displayNumber(repetition.firstStepIndex()),
+                                            TraceTree.displayNumber(repetition.lastStepIndex())),
                             Optional.empty(),
                             false),
-                    foldButton(repetition, Feather.CHEVRON_DOWN, "Expand these steps (Enter)"));
+                    createFoldButton(
+                            repetition, Feather.CHEVRON_DOWN, "Expand these steps (Enter)"));
         }
 
-        private Button foldButton(RepeatedSteps repetition, Feather icon, String tip) {
-            var button = Buttons.icon(icon, tip, () -> model.toggle(repetition));
+        private Button createFoldButton(
+                RepeatedSteps repetition, Feather icon, String tooltipText) {
+            var button =
+                    Buttons.iconButton(
+                            icon, tooltipText, () -> viewModel.toggleCollapsed(repetition));
             button.getStyleClass().add("step-fold");
             button.setFocusTraversable(false);
             return button;
         }
 
-        private Node line(StepRow row) {
-            return model.unfoldedAt(row.index())
-                    .filter(it -> it.first() == row.index())
+        private Node createRow(StepRow row) {
+            return viewModel
+                    .expandedRunAt(row.stateIndex())
+                    .filter(it -> it.firstStepIndex() == row.stateIndex())
                     .map(it ->
-                            line(
+                            createRow(
                                     row,
-                                    foldButton(
+                                    createFoldButton(
                                             it,
                                             Feather.CHEVRON_UP,
                                             "Collapse these %d steps (Enter)"
-                                                    .formatted(it.last() - it.first() + 1))))
-                    .orElseGet(() -> line(row, new Node[0]));
+                                                    .formatted(
+                                                            it.lastStepIndex()
+                                                                    - it.firstStepIndex()
+                                                                    + 1))))
+                    .orElseGet(() -> createRow(row, new Node[0]));
         }
 
-        private Node line(StepRow row, Node... extraNodes) {
-            var index = new Label(String.valueOf(TraceTree.number(row.index())));
-            index.getStyleClass().add("step-index");
-            index.setMinWidth(24);
-            index.setAlignment(Pos.TOP_RIGHT);
-            var title = new Label(row.title());
-            title.getStyleClass().add("step-title");
-            var first = new HBox(6, title);
-            first.setAlignment(Pos.CENTER_LEFT);
-            if (!row.host().isEmpty()) {
-                first.getChildren().add(host(row));
+        private Node createRow(StepRow row, Node... extraNodes) {
+            var indexLabel = new Label(String.valueOf(TraceTree.displayNumber(row.stateIndex())));
+            indexLabel.getStyleClass().add("step-index");
+            indexLabel.setMinWidth(24);
+            indexLabel.setAlignment(Pos.TOP_RIGHT);
+            var titleLabel = new Label(row.title());
+            titleLabel.getStyleClass().add("step-title");
+            var titleRow = new HBox(6, titleLabel);
+            titleRow.setAlignment(Pos.CENTER_LEFT);
+            if (!row.hostName().isEmpty()) {
+                titleRow.getChildren().add(hostLabel(row));
             }
-            row.ending().ifPresent(end -> first.getChildren().add(icon(end)));
-            var texts = new VBox(1, first);
-            texts.setMinWidth(0);
-            HBox.setHgrow(texts, Priority.ALWAYS);
-            row.detail().lines().forEach(line -> texts.getChildren().add(detail(line)));
-            for (var watchedValue : model.watches().valuesAt(row.index())) {
-                var label = detail(watchedValue);
+            row.outcome().ifPresent(ending -> titleRow.getChildren().add(endingIcon(ending)));
+            var labelColumn = new VBox(1, titleRow);
+            labelColumn.setMinWidth(0);
+            HBox.setHgrow(labelColumn, Priority.ALWAYS);
+            row.messageDetail()
+                    .lines()
+                    .forEach(rowLine -> labelColumn.getChildren().add(detailLabel(rowLine)));
+            for (var watchedValue : viewModel.watchList().valuesAt(row.stateIndex())) {
+                var label = detailLabel(watchedValue);
                 label.getStyleClass().add("step-pinned");
-                texts.getChildren().add(label);
+                labelColumn.getChildren().add(label);
             }
-            var line = new HBox(8, index, texts);
-            line.getChildren().addAll(extraNodes);
-            return line;
+            var rowLine = new HBox(8, indexLabel, labelColumn);
+            rowLine.getChildren().addAll(extraNodes);
+            return rowLine;
         }
 
-        private static Label host(StepRow row) {
-            var host = new Label(row.host());
-            host.getStyleClass().addAll("step-host", "lane-" + Math.floorMod(row.role(), 6));
-            host.setMinWidth(USE_PREF_SIZE);
-            return host;
+        private static Label hostLabel(StepRow row) {
+            var hostLabel = new Label(row.hostName());
+            hostLabel
+                    .getStyleClass()
+                    .addAll("step-host", "lane-" + Math.floorMod(row.roleIndex(), 6));
+            hostLabel.setMinWidth(USE_PREF_SIZE);
+            return hostLabel;
         }
 
-        private static Label detail(String text) {
+        private static Label detailLabel(String text) {
             var label = new Label(text);
             label.getStyleClass().add("step-detail");
             return label;
         }
 
-        private static Node icon(Ending ending) {
+        private static Node endingIcon(TraceOutcome ending) {
             var icon =
                     switch (ending) {
                         case LIVENESS_VIOLATED -> Icons.of(Feather.REPEAT, "icon-bad");

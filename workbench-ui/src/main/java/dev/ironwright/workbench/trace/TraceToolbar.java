@@ -23,49 +23,60 @@ import java.util.Optional;
 /// The controls above the step list: navigation buttons, trace selector and search field.
 final class TraceToolbar extends VBox {
 
-    private final TraceViewModel model;
+    private final TraceViewModel viewModel;
     private final ComboBox<DisplayedTrace> traceComboBox = new ComboBox<>();
-    private final Label positionLabel = Panes.heading("");
+    private final Label positionLabel = Panes.headingLabel("");
     private final TextField searchField = new TextField();
 
-    TraceToolbar(TraceViewModel model) {
-        this.model = model;
-        var navigation =
+    TraceToolbar(TraceViewModel viewModel) {
+        this.viewModel = viewModel;
+        var navigationBar =
                 new HBox(
                         positionLabel,
                         Panes.spacer(),
-                        Buttons.icon(Feather.CHEVRONS_LEFT, "First state (Home)", model::first),
-                        Buttons.icon(
-                                Feather.CHEVRON_LEFT, "Step back (Up or Left)", model::previous),
-                        Buttons.icon(
-                                Feather.CHEVRON_RIGHT, "Next step (Down or Right)", model::next),
-                        Buttons.icon(Feather.CHEVRONS_RIGHT, "Last state (End)", model::last));
-        navigation.setAlignment(Pos.CENTER_LEFT);
-        navigation.getStyleClass().add("pane-head");
+                        Buttons.iconButton(
+                                Feather.CHEVRONS_LEFT,
+                                "First state (Home)",
+                                viewModel::selectFirstState),
+                        Buttons.iconButton(
+                                Feather.CHEVRON_LEFT,
+                                "Step back (Up or Left)",
+                                viewModel::selectPreviousStep),
+                        Buttons.iconButton(
+                                Feather.CHEVRON_RIGHT,
+                                "Next step (Down or Right)",
+                                viewModel::selectNextStep),
+                        Buttons.iconButton(
+                                Feather.CHEVRONS_RIGHT,
+                                "Last state (End)",
+                                viewModel::selectLastState));
+        navigationBar.setAlignment(Pos.CENTER_LEFT);
+        navigationBar.getStyleClass().add("pane-head");
         traceComboBox.setMaxWidth(Double.MAX_VALUE);
-        traceComboBox.setTooltip(Buttons.tooltip("Select a trace"));
+        traceComboBox.setTooltip(Buttons.createTooltip("Select a trace"));
         HBox.setHgrow(traceComboBox, Priority.ALWAYS);
         var traceSelector = new HBox(traceComboBox);
         traceSelector.getStyleClass().add("tab-head");
         searchField.setId("find-steps");
         searchField.setPromptText("Find: 12, a host, a field…");
         searchField.setTooltip(
-                Buttons.tooltip(
+                Buttons.createTooltip(
                         "Filter steps by action, host, message or changed field"
                                 + " (Ctrl+G). Enter jumps to the next match or to a step"
                                 + " number."));
-        searchField.textProperty().bindBidirectional(model.queryProperty());
-        searchField.setOnAction(_ -> model.goToNextMatch());
+        searchField.textProperty().bindBidirectional(viewModel.searchQueryProperty());
+        searchField.setOnAction(_ -> viewModel.goToNextMatch());
         HBox.setHgrow(searchField, Priority.ALWAYS);
         var searchBar = new HBox(searchField);
         searchBar.getStyleClass().add("tab-head");
-        getChildren().addAll(navigation, traceSelector, searchBar);
-        prepareChoice();
-        model.choicesProperty().subscribe(traces -> showTraces(traces, traceSelector));
-        model.displayedTraceProperty()
+        getChildren().addAll(navigationBar, traceSelector, searchBar);
+        configureTraceComboBox();
+        viewModel.availableTracesProperty().subscribe(traces -> showTraces(traces, traceSelector));
+        viewModel
+                .displayedTraceProperty()
                 .subscribe(trace -> traceComboBox.setValue(trace.orElse(null)));
-        model.selectedProperty().subscribe(_ -> updatePosition());
-        model.stepsProperty().subscribe(_ -> updatePosition());
+        viewModel.selectedStateIndexProperty().subscribe(_ -> updatePositionLabel());
+        viewModel.stepRowsProperty().subscribe(_ -> updatePositionLabel());
     }
 
     void focusSearch() {
@@ -75,20 +86,21 @@ final class TraceToolbar extends VBox {
 
     private void showTraces(List<DisplayedTrace> traces, HBox traceSelector) {
         traceComboBox.getItems().setAll(traces);
-        traceComboBox.setValue(model.displayedTraceProperty().get().orElse(null));
-        Panes.show(traceSelector, traces.size() > 1);
+        traceComboBox.setValue(viewModel.displayedTraceProperty().get().orElse(null));
+        Panes.setShown(traceSelector, traces.size() > 1);
     }
 
-    private void updatePosition() {
-        int last = model.stepsProperty().get().size() - 1;
+    private void updatePositionLabel() {
+        int lastStateIndex = viewModel.stepRowsProperty().get().size() - 1;
         positionLabel.setText(
                 "State %d of %d"
                         .formatted(
-                                TraceTree.number(model.selectedProperty().get()),
-                                TraceTree.number(Math.max(0, last))));
+                                TraceTree.displayNumber(
+                                        viewModel.selectedStateIndexProperty().get()),
+                                TraceTree.displayNumber(Math.max(0, lastStateIndex))));
     }
 
-    private void prepareChoice() {
+    private void configureTraceComboBox() {
         traceComboBox.setConverter(
                 new StringConverter<>() {
                     @Override
@@ -108,10 +120,12 @@ final class TraceToolbar extends VBox {
                 });
         traceComboBox
                 .valueProperty()
-                .subscribe(selected ->
-                        Optional.ofNullable(selected)
-                                .filter(model.choicesProperty().get()::contains)
-                                .ifPresent(
-                                        p -> model.displayedTraceProperty().set(Optional.of(p))));
+                .subscribe(selectedTrace ->
+                        Optional.ofNullable(selectedTrace)
+                                .filter(viewModel.availableTracesProperty().get()::contains)
+                                .ifPresent(chosenTrace ->
+                                        viewModel
+                                                .displayedTraceProperty()
+                                                .set(Optional.of(chosenTrace))));
     }
 }

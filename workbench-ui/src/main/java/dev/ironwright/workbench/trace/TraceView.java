@@ -2,18 +2,18 @@ package dev.ironwright.workbench.trace;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.controls.CopyField;
-import dev.ironwright.workbench.controls.DiagramChoice;
-import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
-import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.CopyableTextField;
+import dev.ironwright.workbench.controls.DiagramSelector;
+import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.detail.ChainsView;
-import dev.ironwright.workbench.trace.detail.CodeSpotView;
+import dev.ironwright.workbench.trace.detail.DisabledActionsView;
 import dev.ironwright.workbench.trace.detail.NetworkView;
+import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.StateView;
-import dev.ironwright.workbench.trace.detail.WhyNotView;
-import dev.ironwright.workbench.trace.sequence.SequenceView;
+import dev.ironwright.workbench.trace.detail.StepCodeView;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
@@ -39,96 +39,108 @@ import java.util.Locale;
 /// The arrow keys step through the trace from anywhere on the page.
 public final class TraceView extends StackPane {
 
-    private final TraceViewModel model;
+    private final TraceViewModel viewModel;
     private final Tab atomicStepsTab;
-    private final StepsView steps;
-    private final TraceToolbar header;
+    private final StepsView stepsView;
+    private final TraceToolbar toolbar;
     private final VBox stepsColumn = new VBox();
     private final SplitPane mainSplit;
-    private final SplitPane columns;
+    private final SplitPane columnsSplit;
     private final SplitPane bottomSplit;
-    private final TabPane tabs;
+    private final TabPane detailTabs;
     private final List<Node> codePanes;
     private final List<Node> comparisonPanes;
     private boolean dividersPositioned;
 
-    /// @param compareWithFile compares with a trace file
-    /// @param diagrams the alternatives to the sequence diagram
-    /// @param commands the commands on the selected state, shown as buttons and in a context
+    /// @param compareWithFileCommand compares with a trace file
+    /// @param alternativeDiagrams the alternatives to the sequence diagram
+    /// @param stateCommands the commands on the selected state, shown as buttons and in a context
     /// menu
     public TraceView(
-            TraceViewModel model,
+            TraceViewModel viewModel,
             ObservableValue<Palette> palette,
-            Command compareWithFile,
-            List<Diagram> diagrams,
+            Command compareWithFileCommand,
+            List<Diagram> alternativeDiagrams,
             Tab atomicStepsTab,
-            Command... commands) {
-        this.model = model;
+            Command... stateCommands) {
+        this.viewModel = viewModel;
         this.atomicStepsTab = atomicStepsTab;
-        tabs = tabs();
-        steps = new StepsView(model);
-        header = new TraceToolbar(model);
+        detailTabs = createDetailTabs();
+        stepsView = new StepsView(viewModel);
+        toolbar = new TraceToolbar(viewModel);
         getStyleClass().add("trace");
         var placeholder =
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.GIT_COMMIT,
                         "No trace yet",
                         "Run a search (F5). Traces to a violation, deadlock or goal"
                                 + " appear here.");
-        var diagram = new SequenceView(model, palette);
-        model.modelNameOrPathProperty().subscribe((_, _) -> diagram.hidden().clear());
-        columns = topRow(diagram, diagrams, new CompareMenu(model, compareWithFile), commands);
+        var sequenceView = new SequenceDiagramView(viewModel, palette);
+        viewModel.modelNameOrPathProperty().subscribe((_, _) -> sequenceView.hiddenHosts().clear());
+        columnsSplit =
+                createTopRow(
+                        sequenceView,
+                        alternativeDiagrams,
+                        new CompareMenu(viewModel, compareWithFileCommand),
+                        stateCommands);
         codePanes =
                 List.of(
-                        new CodeSpotView("Model", model.code().modelProperty(), 50),
-                        new CodeSpotView("Generated code", model.code().generatedProperty(), 100));
-        comparisonPanes = List.of(new ComparisonView(model, palette, diagram), comparisonTabs());
+                        new StepCodeView(
+                                "Model", viewModel.codeViewModel().modelCodeLocationProperty(), 50),
+                        new StepCodeView(
+                                "Generated code",
+                                viewModel.codeViewModel().generatedCodeLocationProperty(),
+                                100));
+        comparisonPanes =
+                List.of(new ComparisonView(viewModel, palette, sequenceView), comparisonTabs());
         bottomSplit = new SplitPane();
         bottomSplit.getItems().setAll(codePanes);
-        mainSplit = new SplitPane(columns, bottomSplit);
+        mainSplit = new SplitPane(columnsSplit, bottomSplit);
         mainSplit.setOrientation(Orientation.VERTICAL);
         Panes.setInitialDividers(mainSplit, 0.62);
         getChildren().addAll(mainSplit, placeholder);
-        model.displayedTraceProperty()
-                .subscribe(value -> {
-                    Panes.show(placeholder, value.isEmpty());
-                    Panes.show(mainSplit, value.isPresent());
+        viewModel
+                .displayedTraceProperty()
+                .subscribe(shownTrace -> {
+                    Panes.setShown(placeholder, shownTrace.isEmpty());
+                    Panes.setShown(mainSplit, shownTrace.isPresent());
                     positionDividersOnce();
                 });
-        model.comparison()
+        viewModel
+                .comparison()
                 .comparedTraceProperty()
-                .subscribe(value -> setComparing(value.isPresent()));
+                .subscribe(shownTrace -> setComparing(shownTrace.isPresent()));
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
     /// Switches between the comparison layout, with two diagrams above two state panes, and
     /// the normal layout, with one trace above its code.
-    private void setComparing(boolean comparing) {
-        if (comparing == bottomSplit.getItems().contains(tabs)) {
+    private void setComparing(boolean isComparing) {
+        if (isComparing == bottomSplit.getItems().contains(detailTabs)) {
             return;
         }
-        columns.getItems().removeAll(tabs, comparisonPanes.getFirst());
+        columnsSplit.getItems().removeAll(detailTabs, comparisonPanes.getFirst());
         bottomSplit.getItems().clear();
-        if (comparing) {
-            columns.getItems().add(comparisonPanes.getFirst());
-            bottomSplit.getItems().addAll(tabs, comparisonPanes.getLast());
-            columns.setDividerPositions(0.2, 0.6);
+        if (isComparing) {
+            columnsSplit.getItems().add(comparisonPanes.getFirst());
+            bottomSplit.getItems().addAll(detailTabs, comparisonPanes.getLast());
+            columnsSplit.setDividerPositions(0.2, 0.6);
         } else {
-            columns.getItems().add(tabs);
+            columnsSplit.getItems().add(detailTabs);
             bottomSplit.getItems().setAll(codePanes);
-            columns.setDividerPositions(0.23, 0.71);
+            columnsSplit.setDividerPositions(0.23, 0.71);
         }
         bottomSplit.setDividerPositions(0.5);
     }
 
     /// Moves the focus to the step search field.
-    public void find() {
-        header.focusSearch();
+    public void focusStepSearch() {
+        toolbar.focusSearch();
     }
 
     /// Moves the focus to the step list, so that the arrow keys navigate the trace.
-    public void focus() {
-        steps.requestFocus();
+    public void focusStepList() {
+        stepsView.requestFocus();
         positionDividersOnce();
     }
 
@@ -138,113 +150,116 @@ public final class TraceView extends StackPane {
         if (!dividersPositioned
                 && isVisible()
                 && getScene() != null
-                && model.displayedTraceProperty().get().isPresent()) {
+                && viewModel.displayedTraceProperty().get().isPresent()) {
             dividersPositioned = true;
-            Panes.afterLayout(
+            Panes.runAfterLayout(
                     this,
                     () ->
-                            Panes.afterLayout(
+                            Panes.runAfterLayout(
                                     this,
                                     () -> {
                                         mainSplit.setDividerPositions(0.62);
-                                        columns.setDividerPositions(0.23, 0.71);
+                                        columnsSplit.setDividerPositions(0.23, 0.71);
                                     }));
         }
     }
 
-    private SplitPane topRow(
-            SequenceView diagram,
-            List<Diagram> diagrams,
-            CompareMenu compare,
-            Command... commands) {
+    private SplitPane createTopRow(
+            SequenceDiagramView sequenceView,
+            List<Diagram> alternativeDiagrams,
+            CompareMenu compareMenu,
+            Command... stateCommands) {
         var menu = new ContextMenu();
         menu.setId("trace-menu");
-        for (var command : commands) {
-            menu.getItems().add(command.menuItem());
+        for (var command : stateCommands) {
+            menu.getItems().add(command.createMenuItem());
         }
         // With setContextMenu, the menu's shortcuts would stop working when the list is
         // hidden.
-        for (var source : List.of(diagram, steps)) {
-            source.setOnContextMenuRequested(
-                    event -> menu.show(source, event.getScreenX(), event.getScreenY()));
+        for (var menuOwner : List.of(sequenceView, stepsView)) {
+            menuOwner.setOnContextMenuRequested(
+                    event -> menu.show(menuOwner, event.getScreenX(), event.getScreenY()));
         }
-        var diagramSelector = new DiagramChoice("Sequence", diagram, diagrams);
+        var diagramSelector = new DiagramSelector("Sequence", sequenceView, alternativeDiagrams);
         var diagramColumn =
                 new VBox(
-                        diagramHeader(diagram, diagramSelector, compare, commands),
-                        diagramSelector.diagrams());
-        VBox.setVgrow(steps, Priority.ALWAYS);
-        stepsColumn.getChildren().setAll(header, steps);
+                        diagramHeader(sequenceView, diagramSelector, compareMenu, stateCommands),
+                        diagramSelector.diagramStack());
+        VBox.setVgrow(stepsView, Priority.ALWAYS);
+        stepsColumn.getChildren().setAll(toolbar, stepsView);
         // Room for the numbers of long traces, and for the names of the tabs.
         stepsColumn.setMinWidth(230);
-        tabs.setMinWidth(275);
-        var split = new SplitPane(stepsColumn, diagramColumn, tabs);
-        return split;
+        detailTabs.setMinWidth(275);
+        var splitPane = new SplitPane(stepsColumn, diagramColumn, detailTabs);
+        return splitPane;
     }
 
     private HBox diagramHeader(
-            SequenceView diagram,
-            DiagramChoice diagramSelector,
-            CompareMenu compare,
-            Command... commands) {
-        var buttons = diagram.buttons();
-        diagramSelector.isFirst().subscribe(value -> Panes.show(buttons, value));
-        var header =
+            SequenceDiagramView sequenceView,
+            DiagramSelector diagramSelector,
+            CompareMenu compareMenu,
+            Command... stateCommands) {
+        var diagramButtons = sequenceView.createToolButtons();
+        diagramSelector
+                .isFirstDiagramShown()
+                .subscribe(isSequenceShown -> Panes.setShown(diagramButtons, isSequenceShown));
+        var headerBar =
                 new HBox(
                         diagramSelector,
                         Panes.spacer(),
-                        buttons,
-                        compare,
-                        Buttons.icon(
+                        diagramButtons,
+                        compareMenu,
+                        Buttons.iconButton(
                                 Feather.COPY,
                                 "Copy the trace as text",
-                                () -> CopyField.copy(model.text())));
-        for (var command : commands) {
-            var button = command.iconButton();
+                                () -> CopyableTextField.copyToClipboard(viewModel.traceAsText())));
+        for (var command : stateCommands) {
+            var button = command.createIconButton();
             button.setId(command.name().toLowerCase(Locale.ROOT).replace(' ', '-'));
-            header.getChildren().add(button);
+            headerBar.getChildren().add(button);
         }
-        header.setAlignment(Pos.CENTER_LEFT);
-        header.getStyleClass().add("pane-head");
-        return header;
+        headerBar.setAlignment(Pos.CENTER_LEFT);
+        headerBar.getStyleClass().add("pane-head");
+        return headerBar;
     }
 
-    private TabPane tabs() {
-        var disabledActionsTab = tab("Why not?", new WhyNotView(model.whyNot()));
-        var chains = tab("Chains", new ChainsView(model.chains()));
-        var tabs =
+    private TabPane createDetailTabs() {
+        var disabledActionsTab =
+                createTab("Why not?", new DisabledActionsView(viewModel.disabledActions()));
+        var chainsTab = createTab("Chains", new ProofChainsView(viewModel.proofChains()));
+        var detailTabs =
                 new TabPane(
-                        tab("State", statePane()),
-                        tab("Network", new NetworkView(model)),
+                        createTab("State", statePane()),
+                        createTab("Network", new NetworkView(viewModel)),
                         disabledActionsTab,
-                        chains,
+                        chainsTab,
                         atomicStepsTab);
-        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        tabs.getStyleClass().add("state-tabs");
-        disabledActionsTab.selectedProperty().subscribe(model.whyNot()::setVisible);
-        chains.selectedProperty().subscribe(model.chains()::setVisible);
-        return tabs;
+        detailTabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        detailTabs.getStyleClass().add("state-tabs");
+        disabledActionsTab.selectedProperty().subscribe(viewModel.disabledActions()::setVisible);
+        chainsTab.selectedProperty().subscribe(viewModel.proofChains()::setVisible);
+        return detailTabs;
     }
 
     /// Creates the State and Network tabs for the second trace of a comparison.
     private TabPane comparisonTabs() {
-        var comparison = model.comparison();
-        var tabs =
+        var comparison = viewModel.comparison();
+        var detailTabs =
                 new TabPane(
-                        tab("State", new StateView(comparison)),
-                        tab("Network", new NetworkView(comparison)));
-        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        tabs.getStyleClass().add("state-tabs");
-        return tabs;
+                        createTab("State", new StateView(comparison)),
+                        createTab("Network", new NetworkView(comparison)));
+        detailTabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        detailTabs.getStyleClass().add("state-tabs");
+        return detailTabs;
     }
 
     private VBox statePane() {
-        var state = new StateView(model, model.watches());
-        VBox.setVgrow(state, Priority.ALWAYS);
-        return new VBox(new WatchListView(model, model.watches()), state);
+        var stateView = new StateView(viewModel, viewModel.watchList());
+        VBox.setVgrow(stateView, Priority.ALWAYS);
+        return new VBox(new WatchListView(viewModel, viewModel.watchList()), stateView);
     }
 
-    private static Tab tab(String name, Node content) {
+    private static Tab createTab(String name, Node content) {
         return new Tab(name, content);
     }
 
@@ -252,8 +267,8 @@ public final class TraceView extends StackPane {
         var isTyping = event.getTarget() instanceof TextInputControl;
         if (event.isShortcutDown() && !event.isAltDown() && !event.isShiftDown()) {
             switch (event.getCode()) {
-                case UP -> navigate(event, () -> model.goToWatchChange(false));
-                case DOWN -> navigate(event, () -> model.goToWatchChange(true));
+                case UP -> navigate(event, () -> viewModel.goToWatchChange(false));
+                case DOWN -> navigate(event, () -> viewModel.goToWatchChange(true));
                 default -> {}
             }
         }
@@ -264,25 +279,25 @@ public final class TraceView extends StackPane {
             return;
         }
         switch (event.getCode()) {
-            case UP -> navigate(event, model::previous);
-            case DOWN -> navigate(event, model::next);
-            case LEFT -> navigateUnless(isTyping, event, model::previous);
-            case RIGHT -> navigateUnless(isTyping, event, model::next);
-            case HOME -> navigateUnless(isTyping, event, model::first);
-            case END -> navigateUnless(isTyping, event, model::last);
+            case UP -> navigate(event, viewModel::selectPreviousStep);
+            case DOWN -> navigate(event, viewModel::selectNextStep);
+            case LEFT -> navigateUnlessTyping(isTyping, event, viewModel::selectPreviousStep);
+            case RIGHT -> navigateUnlessTyping(isTyping, event, viewModel::selectNextStep);
+            case HOME -> navigateUnlessTyping(isTyping, event, viewModel::selectFirstState);
+            case END -> navigateUnlessTyping(isTyping, event, viewModel::selectLastState);
             default -> {}
         }
     }
 
-    private void navigateUnless(boolean isTyping, KeyEvent event, Runnable move) {
+    private void navigateUnlessTyping(boolean isTyping, KeyEvent event, Runnable navigationAction) {
         if (!isTyping) {
-            navigate(event, move);
+            navigate(event, navigationAction);
         }
     }
 
-    private void navigate(KeyEvent event, Runnable move) {
-        if (model.displayedTraceProperty().get().isPresent()) {
-            move.run();
+    private void navigate(KeyEvent event, Runnable navigationAction) {
+        if (viewModel.displayedTraceProperty().get().isPresent()) {
+            navigationAction.run();
             event.consume();
         }
     }

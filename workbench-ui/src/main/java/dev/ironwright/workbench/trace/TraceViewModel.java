@@ -6,13 +6,13 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequencer;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel;
-import dev.ironwright.workbench.trace.detail.CodeViewModel;
-import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
+import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
+import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.model.PacketLine;
@@ -45,41 +45,41 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     private static final int MAX_EARLIER_TRACES = 5;
 
-    private final ReadOnlyObjectWrapper<List<DisplayedTrace>> choices =
+    private final ReadOnlyObjectWrapper<List<DisplayedTrace>> availableTraces =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<DisplayedTrace>> displayedTrace =
             new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<StepRow>> matchingSteps =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final StringProperty query = new SimpleStringProperty("");
+    private final StringProperty searchQuery = new SimpleStringProperty("");
     private final ReadOnlyStringWrapper modelNameOrPath = new ReadOnlyStringWrapper("");
-    private final StepFolding folding = new StepFolding();
-    private StepSearch search = new StepSearch(List.of(), List.of());
-    private final WatchList watches;
-    private final ComparisonViewModel comparison;
+    private final StepFolding stepFolding = new StepFolding();
+    private StepSearch stepSearch = new StepSearch(List.of(), List.of());
+    private final WatchList watchList;
+    private final ComparisonViewModel comparisonViewModel;
     private final ReadOnlyObjectWrapper<List<EarlierTrace>> earlierTraces =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final WhyNotViewModel disabledActions;
-    private final CodeViewModel code;
-    private final ChainsViewModel chains;
+    private final DisabledActionsViewModel disabledActionsViewModel;
+    private final StepCodeViewModel codeViewModel;
+    private final ProofChainsViewModel chainsViewModel;
 
     public TraceViewModel(
-            Services.DisabledActions disabledActions,
-            Services.CodeGenerator generator,
+            BackendServices.DisabledActionFinder disabledActionFinder,
+            BackendServices.CodeGenerator codeGenerator,
             Threads threads) {
-        this.disabledActions = new WhyNotViewModel(disabledActions, threads);
-        this.code = new CodeViewModel(generator, threads);
-        chains = new ChainsViewModel(threads);
-        watches = new WatchList(threads);
-        comparison = new ComparisonViewModel(threads, this::selectBoth);
-        comparison
-                .divergenceProperty()
-                .subscribe(shownTrace -> {
-                    divergence.set(shownTrace.intValue());
-                    foldComparison();
+        this.disabledActionsViewModel = new DisabledActionsViewModel(disabledActionFinder, threads);
+        this.codeViewModel = new StepCodeViewModel(codeGenerator, threads);
+        chainsViewModel = new ProofChainsViewModel(threads);
+        watchList = new WatchList(threads);
+        comparisonViewModel = new ComparisonViewModel(threads, this::selectInBothTraces);
+        comparisonViewModel
+                .divergenceStepIndexProperty()
+                .subscribe(divergenceIndex -> {
+                    divergenceStepIndex.set(divergenceIndex.intValue());
+                    collapseRunsInComparison();
                 });
-        displayedTrace.subscribe(this::load);
-        query.subscribe(this::filterSteps);
+        displayedTrace.subscribe(this::loadTrace);
+        searchQuery.subscribe(this::filterSteps);
         modelNameOrPath.subscribe((_, _) -> resetFilters());
     }
 
@@ -90,15 +90,15 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     private void resetFilters() {
-        watches.clear();
-        disabledActions.filterProperty().set("");
-        onlyChangesProperty().set(false);
-        comparison.onlyChangesProperty().set(false);
+        watchList.clear();
+        disabledActionsViewModel.filterTextProperty().set("");
+        showChangesOnlyProperty().set(false);
+        comparisonViewModel.showChangesOnlyProperty().set(false);
     }
 
     /// The text of the step search; see [#matchingStepsProperty].
-    StringProperty queryProperty() {
-        return query;
+    StringProperty searchQueryProperty() {
+        return searchQuery;
     }
 
     /// The steps that match the query, or all rows if the query is blank or a number.
@@ -106,104 +106,112 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return matchingSteps.getReadOnlyProperty();
     }
 
-    private void filterSteps(String text) {
-        var isTextQuery = !text.isBlank() && Ints.tryParse(text.strip()) == null;
-        matchingSteps.set(isTextQuery ? search.matching(text) : folding.visibleRows(steps.get()));
+    private void filterSteps(String queryText) {
+        var isTextQuery = !queryText.isBlank() && Ints.tryParse(queryText.strip()) == null;
+        matchingSteps.set(
+                isTextQuery
+                        ? stepSearch.matchingSteps(queryText)
+                        : stepFolding.visibleRows(stepRows.get()));
     }
 
     /// Returns the collapsed run that contains this step, if any.
-    Optional<RepeatedSteps> foldedAt(int step) {
-        return matchingSteps.get().size() < steps.get().size()
-                ? folding.foldedAt(step)
+    Optional<RepeatedSteps> collapsedRunAt(int stepIndex) {
+        return matchingSteps.get().size() < stepRows.get().size()
+                ? stepFolding.collapsedRunAt(stepIndex)
                 : Optional.empty();
     }
 
     /// Returns the expanded run that contains this step, if any.
-    Optional<RepeatedSteps> unfoldedAt(int step) {
-        return folding.unfoldedAt(step);
+    Optional<RepeatedSteps> expandedRunAt(int stepIndex) {
+        return stepFolding.expandedRunAt(stepIndex);
     }
 
     /// Expands or collapses a run of repeated steps.
-    void toggle(RepeatedSteps repetition) {
-        if (!folding.unfold(repetition)) {
-            folding.fold(repetition);
-            if (repetition.contains(selected.get())) {
-                selected.set(repetition.last());
+    void toggleCollapsed(RepeatedSteps repetition) {
+        if (!stepFolding.expandRun(repetition)) {
+            stepFolding.collapseRun(repetition);
+            if (repetition.contains(selectedStateIndex.get())) {
+                selectedStateIndex.set(repetition.lastStepIndex());
             }
         }
-        refold();
+        applyFolding();
     }
 
     /// Collapses repeated steps in the second trace of a comparison to match the first trace,
     /// up to the step where the two diverge.
-    private void foldComparison() {
-        comparison.fold(
-                folding.folded().stream().filter(it -> it.last() < divergence.get()).toList());
+    private void collapseRunsInComparison() {
+        comparisonViewModel.collapseRepetitions(
+                stepFolding.collapsedRuns().stream()
+                        .filter(it -> it.lastStepIndex() < divergenceStepIndex.get())
+                        .toList());
     }
 
-    private void refold() {
-        folded.set(folding.folded());
-        foldComparison();
-        filterSteps(query.get());
-        refresh();
+    private void applyFolding() {
+        collapsedRuns.set(stepFolding.collapsedRuns());
+        collapseRunsInComparison();
+        filterSteps(searchQuery.get());
+        refreshSelectedState();
     }
 
     /// Selects the step whose number is the query, or else the next match, wrapping around.
     void goToNextMatch() {
-        var number = Ints.tryParse(query.get().strip());
-        if (number != null) {
-            select(
+        var stepNumber = Ints.tryParse(searchQuery.get().strip());
+        if (stepNumber != null) {
+            selectState(
                     Math.clamp(
-                            (long) number - TraceTree.number(0),
+                            (long) stepNumber - TraceTree.displayNumber(0),
                             0,
-                            Math.max(0, steps.get().size() - 1)));
+                            Math.max(0, stepRows.get().size() - 1)));
             return;
         }
-        var items = matchingSteps.get();
-        items.stream()
-                .filter(row -> row.index() > selected.get())
+        var matchingRows = matchingSteps.get();
+        matchingRows.stream()
+                .filter(row -> row.stateIndex() > selectedStateIndex.get())
                 .findFirst()
-                .or(() -> items.stream().findFirst())
-                .ifPresent(row -> select(row.index()));
+                .or(() -> matchingRows.stream().findFirst())
+                .ifPresent(row -> selectState(row.stateIndex()));
     }
 
-    WatchList watches() {
-        return watches;
+    WatchList watchList() {
+        return watchList;
     }
 
     /// Goes to the next or previous step that changes the value of the chosen watch expression.
-    void goToWatchChange(boolean forward) {
-        watches.selected()
+    void goToWatchChange(boolean searchForward) {
+        watchList
+                .selectedWatch()
                 .map(it ->
-                        forward ? it.changeAfter(selected.get()) : it.changeBefore(selected.get()))
-                .ifPresent(step -> step.ifPresent(this::select));
+                        searchForward
+                                ? it.nextChangeAfter(selectedStateIndex.get())
+                                : it.lastChangeBefore(selectedStateIndex.get()))
+                .ifPresent(changeStepIndex -> changeStepIndex.ifPresent(this::selectState));
     }
 
     /// The traces of the last run: the counterexample, then one for each goal that was met.
-    public ReadOnlyObjectProperty<List<DisplayedTrace>> choicesProperty() {
-        return choices.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<DisplayedTrace>> availableTracesProperty() {
+        return availableTraces.getReadOnlyProperty();
     }
 
     public ObjectProperty<Optional<DisplayedTrace>> displayedTraceProperty() {
         return displayedTrace;
     }
 
-    public WhyNotViewModel whyNot() {
-        return disabledActions;
+    public DisabledActionsViewModel disabledActions() {
+        return disabledActionsViewModel;
     }
 
-    public ChainsViewModel chains() {
-        return chains;
+    public ProofChainsViewModel proofChains() {
+        return chainsViewModel;
     }
 
-    public CodeViewModel code() {
-        return code;
+    public StepCodeViewModel codeViewModel() {
+        return codeViewModel;
     }
 
     /// Lists the traces of a search, and shows the first with its last state selected.
     public void showTraces(List<DisplayedTrace> traces) {
         displayedTrace.get().ifPresent(this::addToHistory);
-        choices.set(List.copyOf(traces));
+        availableTraces.set(List.copyOf(traces));
         displayedTrace.set(traces.stream().findFirst());
     }
 
@@ -215,19 +223,22 @@ public final class TraceViewModel extends AbstractTraceSelection {
     record EarlierTrace(DisplayedTrace trace, LocalTime shownUntil) {}
 
     /// The previously displayed traces, newest first.
-    ReadOnlyObjectProperty<List<EarlierTrace>> earlierProperty() {
+    ReadOnlyObjectProperty<List<EarlierTrace>> earlierTracesProperty() {
         return earlierTraces.getReadOnlyProperty();
     }
 
-    private void addToHistory(DisplayedTrace before) {
-        var entry = new EarlierTrace(before, LocalTime.now(ZoneId.systemDefault()));
-        var otherTraces = earlierTraces.get().stream().filter(it -> !it.trace().equals(before));
+    private void addToHistory(DisplayedTrace previousTrace) {
+        var earlierTrace = new EarlierTrace(previousTrace, LocalTime.now(ZoneId.systemDefault()));
+        var otherTraces =
+                earlierTraces.get().stream().filter(it -> !it.trace().equals(previousTrace));
         earlierTraces.set(
-                Stream.concat(Stream.of(entry), otherTraces).limit(MAX_EARLIER_TRACES).toList());
+                Stream.concat(Stream.of(earlierTrace), otherTraces)
+                        .limit(MAX_EARLIER_TRACES)
+                        .toList());
     }
 
     ComparisonViewModel comparison() {
-        return comparison;
+        return comparisonViewModel;
     }
 
     /// Shows a second trace, whose selection follows this one's.
@@ -235,147 +246,173 @@ public final class TraceViewModel extends AbstractTraceSelection {
         displayedTrace
                 .get()
                 .ifPresent(it -> {
-                    comparison.show(otherTrace, it);
-                    comparison.selectClamped(selected.get());
+                    comparisonViewModel.showComparison(otherTrace, it);
+                    comparisonViewModel.selectClamped(selectedStateIndex.get());
                 });
     }
 
     /// Selects the same step number in both compared traces. If one trace is too short, its
     /// last step is selected.
-    private void selectBoth(int state) {
-        int last = steps.get().size() - 1;
-        select(Math.min(state, last));
-        comparison.selectClamped(state);
+    private void selectInBothTraces(int stateIndex) {
+        int lastStepIndex = stepRows.get().size() - 1;
+        selectState(Math.min(stateIndex, lastStepIndex));
+        comparisonViewModel.selectClamped(stateIndex);
     }
 
     /// Returns true if the step selected in the second trace of a comparison is beyond the end
     /// of the first trace.
     private boolean isComparisonAhead() {
-        return selected.get() == steps.get().size() - 1
-                && comparison.selectedProperty().get() > selected.get();
+        return selectedStateIndex.get() == stepRows.get().size() - 1
+                && comparisonViewModel.selectedStateIndexProperty().get()
+                        > selectedStateIndex.get();
     }
 
     @Override
-    public void select(int state) {
-        if (state >= 0 && state < steps.get().size() && state != selected.get()) {
-            var enclosingFold = folding.foldedAt(state).filter(it -> it.last() != state);
-            selected.set(state);
-            enclosingFold.ifPresentOrElse(this::toggle, this::refresh);
-            comparison.selectClamped(state);
+    public void selectState(int stateIndex) {
+        if (stateIndex >= 0
+                && stateIndex < stepRows.get().size()
+                && stateIndex != selectedStateIndex.get()) {
+            var enclosingCollapsedRun =
+                    stepFolding
+                            .collapsedRunAt(stateIndex)
+                            .filter(it -> it.lastStepIndex() != stateIndex);
+            selectedStateIndex.set(stateIndex);
+            enclosingCollapsedRun.ifPresentOrElse(
+                    this::toggleCollapsed, this::refreshSelectedState);
+            comparisonViewModel.selectClamped(stateIndex);
         }
     }
 
     /// The steps of a trace that lead to the selected state.
     public Trace prefixToSelection(DisplayedTrace shownTrace) {
         var fullTrace = shownTrace.trace();
-        return new Trace(fullTrace.initial(), fullTrace.transitions().subList(0, selected.get()));
+        return new Trace(
+                fullTrace.initial(), fullTrace.transitions().subList(0, selectedStateIndex.get()));
     }
 
-    public void next() {
-        int nextStep = selected.get() + 1;
-        if (nextStep < steps.get().size()) {
-            select(folding.foldedAt(nextStep).map(RepeatedSteps::last).orElse(nextStep));
+    public void selectNextStep() {
+        int nextStep = selectedStateIndex.get() + 1;
+        if (nextStep < stepRows.get().size()) {
+            selectState(
+                    stepFolding
+                            .collapsedRunAt(nextStep)
+                            .map(RepeatedSteps::lastStepIndex)
+                            .orElse(nextStep));
         } else {
-            comparison.selectClamped(comparison.selectedProperty().get() + 1);
+            comparisonViewModel.selectClamped(
+                    comparisonViewModel.selectedStateIndexProperty().get() + 1);
         }
     }
 
-    public void previous() {
+    public void selectPreviousStep() {
         if (isComparisonAhead()) {
-            comparison.selectClamped(comparison.selectedProperty().get() - 1);
+            comparisonViewModel.selectClamped(
+                    comparisonViewModel.selectedStateIndexProperty().get() - 1);
         } else {
-            select(firstOfFold(selected.get()) - 1);
+            selectState(firstStepOfCollapsedRun(selectedStateIndex.get()) - 1);
         }
     }
 
     /// If the step is inside a collapsed group of repeated steps, returns the group's first
     /// step. Otherwise returns the step itself.
-    private int firstOfFold(int step) {
-        return folding.foldedAt(step).map(RepeatedSteps::first).orElse(step);
+    private int firstStepOfCollapsedRun(int stepIndex) {
+        return stepFolding
+                .collapsedRunAt(stepIndex)
+                .map(RepeatedSteps::firstStepIndex)
+                .orElse(stepIndex);
     }
 
-    public void first() {
-        select(0);
+    public void selectFirstState() {
+        selectState(0);
     }
 
-    public void last() {
-        select(steps.get().size() - 1);
+    public void selectLastState() {
+        selectState(stepRows.get().size() - 1);
     }
 
     /// The trace as plain text; empty when there is none.
-    public String text() {
-        return displayedTrace.get().map(DisplayedTrace::text).orElse("");
+    public String traceAsText() {
+        return displayedTrace.get().map(DisplayedTrace::toTerminalText).orElse("");
     }
 
-    private void load(Optional<DisplayedTrace> shownTrace) {
-        failing.set(shownTrace.filter(DisplayedTrace::endsInFailure).isPresent());
-        comparison.clear();
-        folding.clear();
-        folded.set(List.of());
+    private void loadTrace(Optional<DisplayedTrace> shownTrace) {
+        endsInFailure.set(shownTrace.filter(DisplayedTrace::endsInFailure).isPresent());
+        comparisonViewModel.clear();
+        stepFolding.clear();
+        collapsedRuns.set(List.of());
         if (shownTrace.isEmpty()) {
-            selected.set(0);
-            show(List.of(), List.of());
-            sequence.set(Sequence.EMPTY);
-            cards.set(List.of());
-            network.set(List.of());
-            disabledActions.clear();
-            chains.clear();
-            code.clear();
+            selectedStateIndex.set(0);
+            showStepRows(List.of(), List.of());
+            sequenceDiagram.set(SequenceDiagram.EMPTY);
+            stateCards.set(List.of());
+            packetLines.set(List.of());
+            disabledActionsViewModel.clear();
+            chainsViewModel.clear();
+            codeViewModel.clear();
             return;
         }
-        modelNameOrPath.set(shownTrace.get().subject().modelNameOrPath());
+        modelNameOrPath.set(shownTrace.get().configuredModel().modelNameOrPath());
         var trace = shownTrace.get().trace();
-        var instance = shownTrace.get().subject().instance();
-        selected.set(trace.length() - 1);
-        var rows = StepRow.of(trace, instance, Optional.of(shownTrace.get().ending()));
-        var loop = shownTrace.get().loop();
-        if (loop.isEmpty()) {
-            folding.load(rows);
+        var instance = shownTrace.get().configuredModel().instance();
+        selectedStateIndex.set(trace.length() - 1);
+        var rows = StepRow.rowsOf(trace, instance, Optional.of(shownTrace.get().outcome()));
+        var loopStartIndex = shownTrace.get().loopStartIndex();
+        if (loopStartIndex.isEmpty()) {
+            stepFolding.findRepeatedRuns(rows);
         }
-        show(loop.isPresent() ? StepRow.withCycle(rows, loop.getAsInt()) : rows, trace.states());
-        var diagram =
-                Sequencer.of(trace, instance)
-                        .beginning(StepRow.initialTitle(Optional.of(shownTrace.get().ending())))
-                        .looping(loop);
-        chains.show(instance, trace.states(), selected.get());
-        watches.evaluateAll(shownTrace.get().subject().model(), trace.states());
-        sequence.set(
+        showStepRows(
+                loopStartIndex.isPresent()
+                        ? StepRow.withCycle(rows, loopStartIndex.getAsInt())
+                        : rows,
+                trace.states());
+        var baseSequence =
+                SequenceDiagramBuilder.of(trace, instance)
+                        .withFirstRowTitle(
+                                StepRow.initialTitle(Optional.of(shownTrace.get().outcome())))
+                        .withLoopTo(loopStartIndex);
+        chainsViewModel.showTrace(instance, trace.states(), selectedStateIndex.get());
+        watchList.evaluateAll(shownTrace.get().configuredModel().loadedModel(), trace.states());
+        sequenceDiagram.set(
                 shownTrace
                         .get()
                         .specificationRun()
-                        .map(it -> new SpecificationLane(it).addTo(diagram))
-                        .orElse(diagram));
-        folded.set(folding.folded());
-        refresh();
+                        .map(it -> new SpecificationLane(it).addTo(baseSequence))
+                        .orElse(baseSequence));
+        collapsedRuns.set(stepFolding.collapsedRuns());
+        refreshSelectedState();
     }
 
-    private void show(List<StepRow> rows, List<GlobalState> items) {
-        search = new StepSearch(rows, items);
-        steps.set(rows);
-        query.set("");
+    private void showStepRows(List<StepRow> rows, List<GlobalState> states) {
+        stepSearch = new StepSearch(rows, states);
+        stepRows.set(rows);
+        searchQuery.set("");
         filterSteps("");
     }
 
-    private void refresh() {
-        displayedTrace.get().ifPresent(shownTrace -> show(shownTrace, selected.get()));
+    private void refreshSelectedState() {
+        displayedTrace
+                .get()
+                .ifPresent(shownTrace -> showState(shownTrace, selectedStateIndex.get()));
     }
 
-    private void show(DisplayedTrace shownTrace, int index) {
+    private void showState(DisplayedTrace shownTrace, int stateIndex) {
         var trace = shownTrace.trace();
         var states = trace.states();
-        var before = previousState(states);
-        var stateCards = new ArrayList<>(StateCard.of(before, states.get(index)));
+        var stateBefore = previousState(states);
+        var cardsToShow = new ArrayList<>(StateCard.cardsFor(stateBefore, states.get(stateIndex)));
         shownTrace
                 .specificationRun()
-                .ifPresent(it -> stateCards.addAll(0, new SpecificationLane(it).cards(index)));
-        cards.set(stateCards);
-        network.set(PacketLine.of(before, states.get(index)));
-        chains.select(index);
-        disabledActions.select(shownTrace.subject().instance(), states.get(index));
+                .ifPresent(it ->
+                        cardsToShow.addAll(0, new SpecificationLane(it).stateCardsAt(stateIndex)));
+        stateCards.set(cardsToShow);
+        packetLines.set(PacketLine.linesFor(stateBefore, states.get(stateIndex)));
+        chainsViewModel.selectState(stateIndex);
+        disabledActionsViewModel.selectState(
+                shownTrace.configuredModel().instance(), states.get(stateIndex));
         var step =
-                index == 0
+                stateIndex == 0
                         ? Optional.<Step>empty()
-                        : Optional.of(trace.transitions().get(index - 1).step());
-        code.show(shownTrace.subject().model(), step);
+                        : Optional.of(trace.transitions().get(stateIndex - 1).step());
+        codeViewModel.showStep(shownTrace.configuredModel().loadedModel(), step);
     }
 }

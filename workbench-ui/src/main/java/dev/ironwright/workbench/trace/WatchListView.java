@@ -22,87 +22,102 @@ import java.util.OptionalInt;
 /// Shows the watch expressions' values at the selected step, with a field for adding more.
 public final class WatchListView extends VBox {
 
-    private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
+    private static final PseudoClass SELECTED_PSEUDO_CLASS = PseudoClass.getPseudoClass("chosen");
 
-    private final TraceSelection model;
-    private final WatchList watches;
-    private final VBox lines = new VBox();
+    private final TraceSelection traceSelection;
+    private final WatchList watchList;
+    private final VBox watchRows = new VBox();
 
-    public WatchListView(TraceSelection model, WatchList watches) {
-        this.watches = watches;
-        this.model = model;
+    public WatchListView(TraceSelection traceSelection, WatchList watchList) {
+        this.watchList = watchList;
+        this.traceSelection = traceSelection;
         getStyleClass().add("watches");
-        var field = new TextField();
-        field.setId("watch");
-        field.setPromptText("Watch: server0.log.size()");
-        field.setTooltip(
-                Buttons.tooltip(
+        var expressionField = new TextField();
+        expressionField.setId("watch");
+        expressionField.setPromptText("Watch: server0.log.size()");
+        expressionField.setTooltip(
+                Buttons.createTooltip(
                         "Enter a Java expression over host names, shared, ghost and"
                                 + " network to see its value at every step, or click a field"
                                 + " below."));
-        field.setOnAction(_ -> {
-            watches.add(field.getText());
-            field.clear();
+        expressionField.setOnAction(_ -> {
+            watchList.add(expressionField.getText());
+            expressionField.clear();
         });
-        getChildren().addAll(field, lines);
-        watches.watchesProperty().subscribe(_ -> show());
-        watches.selectedProperty().subscribe(_ -> show());
-        model.selectedProperty().subscribe(_ -> show());
+        getChildren().addAll(expressionField, watchRows);
+        watchList.watchesProperty().subscribe(_ -> showWatches());
+        watchList.selectedExpressionProperty().subscribe(_ -> showWatches());
+        traceSelection.selectedStateIndexProperty().subscribe(_ -> showWatches());
     }
 
-    private void show() {
-        lines.getChildren()
-                .setAll(watches.watchesProperty().get().stream().map(this::line).toList());
-        Panes.show(lines, !lines.getChildren().isEmpty());
+    private void showWatches() {
+        watchRows
+                .getChildren()
+                .setAll(
+                        watchList.watchesProperty().get().stream()
+                                .map(this::createWatchRow)
+                                .toList());
+        Panes.setShown(watchRows, !watchRows.getChildren().isEmpty());
     }
 
-    private void goToChange(WatchedExpression watch, OptionalInt step) {
-        watches.select(watch.expression());
-        step.ifPresent(model::select);
+    private void goToChange(WatchedExpression watch, OptionalInt stepIndex) {
+        watchList.select(watch.expression());
+        stepIndex.ifPresent(traceSelection::selectState);
     }
 
-    private Node line(WatchedExpression watch) {
+    private Node createWatchRow(WatchedExpression watch) {
         var expression = watch.expression();
-        var name = new Label(expression);
-        name.getStyleClass().add("watch-name");
-        var hasError = !watch.problem().isEmpty();
-        var value =
+        var expressionLabel = new Label(expression);
+        expressionLabel.getStyleClass().add("watch-name");
+        var hasError = !watch.compileError().isEmpty();
+        var valueLabel =
                 new Label(
                         hasError
-                                ? watch.problem()
-                                : watch.valueAt(model.selectedProperty().get()).orElse("…"));
-        value.setWrapText(hasError);
-        value.getStyleClass().add(hasError ? "watch-problem" : "watch-value");
-        var texts = new VBox(name, value);
-        texts.setMinWidth(0);
-        HBox.setHgrow(texts, Priority.ALWAYS);
-        var line =
+                                ? watch.compileError()
+                                : watch.valueAt(traceSelection.selectedStateIndexProperty().get())
+                                        .orElse("…"));
+        valueLabel.setWrapText(hasError);
+        valueLabel.getStyleClass().add(hasError ? "watch-problem" : "watch-value");
+        var labelColumn = new VBox(expressionLabel, valueLabel);
+        labelColumn.setMinWidth(0);
+        HBox.setHgrow(labelColumn, Priority.ALWAYS);
+        var watchRow =
                 new HBox(
-                        texts,
-                        Buttons.icon(
+                        labelColumn,
+                        Buttons.iconButton(
                                 Feather.ARROW_UP,
                                 "Previous change of " + expression + " (Ctrl+Up)",
                                 () ->
                                         goToChange(
                                                 watch,
-                                                watch.changeBefore(
-                                                        model.selectedProperty().get()))),
-                        Buttons.icon(
+                                                watch.lastChangeBefore(
+                                                        traceSelection
+                                                                .selectedStateIndexProperty()
+                                                                .get()))),
+                        Buttons.iconButton(
                                 Feather.ARROW_DOWN,
                                 "Next change of " + expression + " (Ctrl+Down)",
                                 () ->
                                         goToChange(
                                                 watch,
-                                                watch.changeAfter(model.selectedProperty().get()))),
-                        Buttons.icon(
+                                                watch.nextChangeAfter(
+                                                        traceSelection
+                                                                .selectedStateIndexProperty()
+                                                                .get()))),
+                        Buttons.iconButton(
                                 Feather.X,
                                 "Stop watching " + expression,
-                                () -> watches.remove(expression)));
-        line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().add("watch-line");
-        line.pseudoClassStateChanged(
-                CHOSEN, watches.selectedProperty().get().filter(expression::equals).isPresent());
-        line.setOnMouseClicked(_ -> watches.select(expression));
-        return line;
+                                () -> watchList.remove(expression)));
+        watchRow.setAlignment(Pos.CENTER_LEFT);
+        watchRow.getStyleClass().add("watch-line");
+        watchRow.pseudoClassStateChanged(
+                SELECTED_PSEUDO_CLASS,
+                watchList
+                        .selectedExpressionProperty()
+                        .get()
+                        .filter(expression::equals)
+                        .isPresent());
+        watchRow.setOnMouseClicked(_ -> watchList.select(expression));
+        return watchRow;
     }
 }

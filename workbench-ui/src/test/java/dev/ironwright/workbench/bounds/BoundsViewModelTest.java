@@ -3,7 +3,7 @@ package dev.ironwright.workbench.bounds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.workbench.bounds.BoundField.Kind;
+import dev.ironwright.workbench.bounds.BoundField.InputControl;
 import dev.ironwright.workbench.fixtures.Relay;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -26,11 +26,16 @@ class BoundsViewModelTest {
     @Test
     void eachBoundGetsAnInputControlForItsType() {
         assertEquals(
-                List.of(Kind.NUMBER, Kind.NUMBER, Kind.CHECK, Kind.CHOICE, Kind.TEXT),
-                form.fieldsProperty().get().stream().map(BoundField::kind).toList());
-        assertEquals("1..9", field("runners").hint());
-        assertEquals("a list of 0..9", field("order").hint());
-        assertEquals(List.of("UP", "DOWN"), field("way").choices());
+                List.of(
+                        InputControl.NUMBER,
+                        InputControl.NUMBER,
+                        InputControl.CHECK,
+                        InputControl.CHOICE,
+                        InputControl.TEXT),
+                form.fieldsProperty().get().stream().map(BoundField::inputControl).toList());
+        assertEquals("1..9", field("runners").allowedValuesHint());
+        assertEquals("a list of 0..9", field("order").allowedValuesHint());
+        assertEquals(List.of("UP", "DOWN"), field("way").enumConstantNames());
     }
 
     @ParameterizedTest(name = "{0}={1} is refused with: {2}")
@@ -49,36 +54,37 @@ class BoundsViewModelTest {
                     """)
     void invalidValueIsReportedWhileTyping(String name, String text, String problem) {
         field(name).textProperty().set(text);
-        assertEquals(problem, form.problemProperty().get());
+        assertEquals(problem, form.validationErrorProperty().get());
     }
 
     @Test
     void settingsContainOnlyChangedBounds() {
-        assertEquals(Map.of(), form.settingsProperty().get());
+        assertEquals(Map.of(), form.nonDefaultSettingsProperty().get());
         field("runners").textProperty().set("4");
         field("order").textProperty().set("1,2");
-        assertEquals(Map.of("runners", "4", "order", "1,2"), form.settingsProperty().get());
+        assertEquals(
+                Map.of("runners", "4", "order", "1,2"), form.nonDefaultSettingsProperty().get());
         form.reset();
-        assertEquals(Map.of(), form.settingsProperty().get());
+        assertEquals(Map.of(), form.nonDefaultSettingsProperty().get());
     }
 
     @Test
     void boundFieldsStartWithAndResetToTheModelVariantsValues() {
         show(Map.of("laps", "5"), Map.of());
-        assertEquals(Map.of("laps", "5"), form.settingsProperty().get());
+        assertEquals(Map.of("laps", "5"), form.nonDefaultSettingsProperty().get());
         assertEquals(
                 Map.of(), form.commandLineSettingsProperty().get(), "the command brings it along");
         field("laps").textProperty().set("3");
-        assertEquals(Map.of(), form.settingsProperty().get());
+        assertEquals(Map.of(), form.nonDefaultSettingsProperty().get());
         assertEquals(Map.of("laps", "3"), form.commandLineSettingsProperty().get());
         form.reset();
-        assertEquals(Map.of("laps", "5"), form.settingsProperty().get());
+        assertEquals(Map.of("laps", "5"), form.nonDefaultSettingsProperty().get());
     }
 
     @Test
     void enteredValuesSurviveAnEditOfTheModel() {
         field("runners").textProperty().set("5");
-        show(Map.of(), form.values());
+        show(Map.of(), form.textsByBound());
         assertEquals("5", field("runners").textProperty().get());
     }
 
@@ -93,7 +99,7 @@ class BoundsViewModelTest {
     }
 
     private void show(Map<String, String> initial, Map<String, String> previousValues) {
-        form.show(
+        form.showBounds(
                 Model.of(Relay.class).bounds(),
                 initial,
                 previousValues,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.protocols.loader.SourceFile;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.BackendServices;
 
 import javafx.beans.property.SimpleStringProperty;
 
@@ -45,13 +45,13 @@ class ClassPathTest {
                     out);
         }
         var spec = Files.writeString(folder.resolve("Idle.java"), MODEL).toString();
-        var loaded = Services.real(List.of(jar)).opener().open(spec);
-        var form = new FormViewModel(new SimpleStringProperty(spec));
+        var loaded = BackendServices.production(List.of(jar)).modelLoader().open(spec);
+        var form = new SearchFormViewModel(new SimpleStringProperty(spec));
         form.showModel(loaded);
         assertEquals(4, form.instance(loaded).hosts().size());
-        assertTrue(form.command().get().contains("--class-path"), form.command().get());
+        assertTrue(form.commandLine().get().contains("--class-path"), form.commandLine().get());
 
-        var opener = Services.real().opener();
+        var opener = BackendServices.production().modelLoader();
         assertEquals("idle", opener.open(spec, List.of(jar)).name());
         assertEquals("idle", opener.open(spec).name(), "a trace's class path is kept for reloads");
     }

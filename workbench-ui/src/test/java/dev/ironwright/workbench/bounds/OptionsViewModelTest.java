@@ -24,7 +24,7 @@ class OptionsViewModelTest {
     @Test
     void unchangedOptionsProduceTheDefaultSearchPlan() {
         assertEquals(Plan.DEFAULT, options.plan());
-        assertEquals(Map.of(), options.flags().get());
+        assertEquals(Map.of(), options.commandLineFlags().get());
     }
 
     @Test
@@ -56,7 +56,7 @@ class OptionsViewModelTest {
         var strategy = options.strategy();
         strategy.symmetryProperty().set(Plan.Symmetry.ON);
         strategy.partialOrderProperty().set(Plan.PartialOrder.OFF);
-        strategy.memoryProperty().set("4 G");
+        strategy.memoryLimitProperty().set("4 G");
         assertEquals(
                 Plan.DEFAULT
                         .withSymmetry(Plan.Symmetry.ON)
@@ -64,13 +64,13 @@ class OptionsViewModelTest {
                         .withStorage(Plan.DEFAULT.storage().withMemory(4L << 30)),
                 options.plan());
         assertEquals("./ironwright check lock --symmetry on --por off --memory 4g", command());
-        strategy.exactProperty().set(true);
-        assertEquals("", options.problem().get());
+        strategy.exactComparisonProperty().set(true);
+        assertEquals("", options.validationError().get());
         assertEquals(Plan.Symmetry.ON, options.plan().symmetry());
         strategy.symmetryProperty().set(Plan.Symmetry.AUTO);
         assertEquals(Plan.Symmetry.OFF, options.plan().symmetry());
         strategy.orderProperty().set(Order.DEPTH_FIRST);
-        assertEquals("exact: requires breadth-first search", options.problem().get());
+        assertEquals("exact: requires breadth-first search", options.validationError().get());
         strategy.orderProperty().set(Order.BREADTH_FIRST);
         assertEquals("./ironwright check lock --por off --memory 4g --exact", command());
         options.reset();
@@ -93,13 +93,13 @@ class OptionsViewModelTest {
         options.maxDepthProperty().set(depth);
         options.maxStatesProperty().set(states);
         options.maxTimeProperty().set(time);
-        assertEquals(problem, options.problem().get());
+        assertEquals(problem, options.validationError().get());
     }
 
     private String command() {
         return new CommandLineBuilder("check")
-                .parameter("lock")
-                .options(options.flags().get())
+                .addArgument("lock")
+                .addOptions(options.commandLineFlags().get())
                 .toString();
     }
 
@@ -108,8 +108,8 @@ class OptionsViewModelTest {
     void commandLineAcceptsEveryDurationThatTheFormAccepts() {
         for (var time : List.of("60", "500 ms", "5m")) {
             options.maxTimeProperty().set(time);
-            var parsed = SearchOptions.of(options.flags().get());
-            assertEquals(options.plan().maxTime(), parsed.plan().maxTime(), time);
+            var parsed = SearchOptions.of(options.commandLineFlags().get());
+            assertEquals(options.plan().maxTime(), parsed.toPlan().maxTime(), time);
         }
         options.maxTimeProperty().set("60");
         assertEquals("./ironwright check lock --max-time 60s", command());

@@ -12,7 +12,7 @@ class ParameterDocsTest {
     void multilineParamDescriptionsAreJoinedIntoOneLine() {
         assertEquals(
                 Map.of("hosts", "how many there are, at least one", "last", "the end"),
-                ParameterDocs.parameters(
+                ParameterDocs.descriptionsByName(
                         """
                         How far to explore.
 

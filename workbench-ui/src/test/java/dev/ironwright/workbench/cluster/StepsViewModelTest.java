@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,10 +17,16 @@ class StepsViewModelTest {
         var steps = new StepsViewModel(ManualExecutors.immediate());
         var relay = Relays.subject();
         steps.reset(relay);
-        steps.hidden().add("Hand");
+        steps.hiddenActions().add("Hand");
         steps.reset(relay);
-        assertEquals(Set.of("Hand"), steps.hidden());
-        steps.reset(new Subject("Other.java", relay.model(), relay.instance(), relay.plan(), ""));
-        assertEquals(Set.of(), steps.hidden());
+        assertEquals(Set.of("Hand"), steps.hiddenActions());
+        steps.reset(
+                new ConfiguredModel(
+                        "Other.java",
+                        relay.loadedModel(),
+                        relay.instance(),
+                        relay.searchPlan(),
+                        ""));
+        assertEquals(Set.of(), steps.hiddenActions());
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.code;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.workbench.code.JavaTokens.Kind;
+import dev.ironwright.workbench.code.JavaTokens.TokenKind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ class JavaTokensTest {
                     """)
     void classifiesKeywordsLiteralsCommentsAndTypes(String code, String tokens) {
         var found =
-                JavaTokens.of(code).stream()
+                JavaTokens.tokenize(code).stream()
                         .map(t -> t.kind() + " " + code.substring(t.start(), t.end()))
                         .collect(Collectors.joining(", "));
         assertEquals(tokens, found);
@@ -42,13 +42,13 @@ class JavaTokensTest {
     @Test
     void textBlockIsASingleStringToken() {
         var code = "var x = \"\"\"\n  \"quoted\" // not a comment\n  \"\"\"; int y";
-        var kinds = JavaTokens.of(code).stream().map(JavaTokens.Token::kind).toList();
-        assertEquals(List.of(Kind.KEYWORD, Kind.STRING, Kind.KEYWORD), kinds);
+        var kinds = JavaTokens.tokenize(code).stream().map(JavaTokens.Token::kind).toList();
+        assertEquals(List.of(TokenKind.KEYWORD, TokenKind.STRING, TokenKind.KEYWORD), kinds);
     }
 
     @Test
     void longCommentDoesNotOverflowTheStack() {
         var code = "/* " + "x*".repeat(200_000) + "/ int y \"" + "\\\\".repeat(200_000) + "\"";
-        assertEquals(3, JavaTokens.of(code).size());
+        assertEquals(3, JavaTokens.tokenize(code).size());
     }
 }

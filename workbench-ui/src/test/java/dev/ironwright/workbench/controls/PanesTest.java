@@ -14,16 +14,16 @@ class PanesTest {
     @Test
     void initiallyHiddenNodeIsInsertedAtItsOriginalPositionWhenShown() {
         var nodes = new Region[] {new Region(), new Region(), new Region(), new Region()};
-        Panes.show(nodes[0], false);
-        Panes.show(nodes[2], false);
+        Panes.setShown(nodes[0], false);
+        Panes.setShown(nodes[2], false);
         var box = new VBox();
         Panes.addWhenShown(box, nodes);
         assertEquals(List.of(nodes[1], nodes[3]), box.getChildren());
         var other = new Region();
         box.getChildren().add(1, other);
-        Panes.show(nodes[2], true);
-        Panes.show(nodes[0], true);
-        Panes.show(nodes[2], false);
+        Panes.setShown(nodes[2], true);
+        Panes.setShown(nodes[0], true);
+        Panes.setShown(nodes[2], false);
         assertEquals(List.of(nodes[0], nodes[1], nodes[2], other, nodes[3]), box.getChildren());
     }
 }

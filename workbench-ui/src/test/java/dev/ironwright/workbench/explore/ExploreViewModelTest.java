@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.workbench.explore.hosts.Choice;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.workbench.explore.hosts.ActionListRow;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
-import dev.ironwright.workbench.files.Outputs;
+import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
-import dev.ironwright.workbench.questions.QuestionsViewModel;
-import dev.ironwright.workbench.services.Exploration.Target;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,18 +32,18 @@ class ExploreViewModelTest {
             new ExploreViewModel(
                     services(),
                     executors.threads(),
-                    new Outputs(executors.threads(), new QuestionsViewModel()));
+                    new ExportWriter(executors.threads(), new ConfirmationViewModel()));
 
-    private static Services services() {
-        var real = Services.real();
-        return new Services(
-                real.catalog(),
+    private static BackendServices services() {
+        var real = BackendServices.production();
+        return new BackendServices(
+                real.protocolCatalog(),
                 _ -> Relays.loaded(),
-                real.check(),
-                real.disabledActions(),
+                real.modelChecker(),
+                real.disabledActionFinder(),
                 real.codeGenerator(),
-                real.explore(),
-                real.cluster());
+                real.explorerFactory(),
+                real.clusterStarter());
     }
 
     @Test
@@ -59,10 +59,10 @@ class ExploreViewModelTest {
                         "Refused Hand: has no token",
                         "Refused Take: there is no Pass to receive"),
                 lines());
-        explore.choices().showDisabledProperty().set(false);
+        explore.actionList().showDisabledActionsProperty().set(false);
         assertEquals(List.of("Head runner0 1", "Step Hand → runner1  Pass(lap=1)"), lines());
-        explore.choices().showDisabledProperty().set(true);
-        explore.choices().filterProperty().set("runner1 HAS");
+        explore.actionList().showDisabledActionsProperty().set(true);
+        explore.actionList().filterTextProperty().set("runner1 HAS");
         assertEquals(List.of("Head runner1 0", "Refused Hand: has no token"), lines());
     }
 
@@ -72,42 +72,45 @@ class ExploreViewModelTest {
         take("Hand");
         take("Take");
         assertEquals(2, current().depth());
-        assertEquals(3, explore.path().stepsProperty().get().size());
-        assertEquals(2, explore.path().selectedProperty().get());
-        var arrow = explore.path().sequenceProperty().get().arrows().getFirst();
-        assertEquals(Sequence.Fate.RECEIVED, arrow.fate());
+        assertEquals(3, explore.traceViewModel().stepRowsProperty().get().size());
+        assertEquals(2, explore.traceViewModel().selectedStateIndexProperty().get());
+        var arrow = explore.traceViewModel().sequenceDiagramProperty().get().arrows().getFirst();
+        assertEquals(SequenceDiagram.PacketOutcome.RECEIVED, arrow.outcome());
         assertEquals(
                 List.of(false, true),
-                explore.path().cardsProperty().get().stream().map(it -> it.changed()).toList());
+                explore.traceViewModel().stateCardsProperty().get().stream()
+                        .map(it -> it.hasChanges())
+                        .toList());
     }
 
     @Test
     void stepFromAnOutdatedActionListIsIgnored() {
         begin();
         var hand = step("Hand");
-        explore.choices().take(hand);
-        assertEquals(LoadStatus.WAITING, explore.choices().statusProperty().get());
-        explore.choices().take(hand);
+        explore.actionList().takeStep(hand);
+        assertEquals(LoadStatus.WAITING, explore.actionList().loadStatusProperty().get());
+        explore.actionList().takeStep(hand);
         settle();
         assertEquals(1, current().depth());
-        assertEquals(LoadStatus.ALL, explore.choices().statusProperty().get());
+        assertEquals(LoadStatus.ALL, explore.actionList().loadStatusProperty().get());
     }
 
     @Test
     void inFlightPacketCanBeDroppedOrDelivered() {
         begin();
         take("Hand");
-        var packet = explore.choices().packets().get().getFirst();
-        assertEquals("Pass(lap=1)", packet.message());
-        assertEquals(1, packet.deliveries().size());
-        explore.take(packet.drop().orElseThrow());
+        var packet = explore.actionList().packetRows().get().getFirst();
+        assertEquals("Pass(lap=1)", packet.messageText());
+        assertEquals(1, packet.deliverySteps().size());
+        explore.takeStep(packet.dropStep().orElseThrow());
         settle();
         assertEquals(List.of("REMOVED"), kinds());
-        explore.back();
+        explore.stepBack();
         settle();
-        explore.take(explore.choices().packets().get().getFirst().deliveries().getFirst());
+        explore.takeStep(
+                explore.actionList().packetRows().get().getFirst().deliverySteps().getFirst());
         settle();
-        assertEquals(4, explore.tree().orElseThrow().count());
+        assertEquals(4, explore.explorationTree().orElseThrow().nodeCount());
     }
 
     @Test
@@ -116,66 +119,66 @@ class ExploreViewModelTest {
         take("Hand");
         take("Take");
         var first = current().claimResults().orElseThrow();
-        assertEquals(List.of("Started"), first.goals());
+        assertEquals(List.of("Started"), first.reachedGoals());
         assertEquals(List.of(), first.violations());
         for (var action : List.of("Hand", "Take", "Hand", "Take")) {
             take(action);
         }
         var violations = current().claimResults().orElseThrow().violations();
         assertEquals(List.of("NeverTwice"), violations.stream().map(it -> it.property()).toList());
-        assertTrue(explore.path().failingProperty().get());
+        assertTrue(explore.traceViewModel().endsInFailureProperty().get());
     }
 
     @Test
     void shortestPathSearchMovesToTheViolatingState() {
         begin();
         assertEquals(
-                List.of(new Target.Goal("Started"), new Target.Violation("NeverTwice")),
-                explore.shortestPath().targets());
-        explore.shortestPath().search(new Target.Violation("NeverTwice"));
+                List.of(new SearchTarget.Goal("Started"), new SearchTarget.Violation("NeverTwice")),
+                explore.shortestPath().searchTargets());
+        explore.shortestPath().startSearch(new SearchTarget.Violation("NeverTwice"));
         settle();
         var finished =
                 assertInstanceOf(
-                        ShortestPathViewModel.State.Finished.class,
-                        explore.shortestPath().stateProperty().get());
-        assertEquals("After 4 steps, NeverTwice is violated.", finished.text());
+                        ShortestPathViewModel.SearchStatus.Finished.class,
+                        explore.shortestPath().searchStatusProperty().get());
+        assertEquals("After 4 steps, NeverTwice is violated.", finished.message());
         assertEquals(4, current().depth());
         assertEquals(
                 "./ironwright scenario Relay.java --violation NeverTwice",
-                explore.scenario().commandProperty().get());
+                explore.scenario().commandLineProperty().get());
     }
 
     @Test
     void cancelledPathSearchReportsNoResult() {
         begin();
-        explore.shortestPath().search(new Target.Goal("Started"));
+        explore.shortestPath().startSearch(new SearchTarget.Goal("Started"));
         explore.shortestPath().cancel();
         settle();
         assertInstanceOf(
-                ShortestPathViewModel.State.Idle.class,
-                explore.shortestPath().stateProperty().get());
+                ShortestPathViewModel.SearchStatus.Idle.class,
+                explore.shortestPath().searchStatusProperty().get());
         assertEquals(0, current().depth());
     }
 
     @Test
     void finishedPathSearchKeepsAStateThatTheUserSelectedMeanwhile() {
         begin();
-        explore.shortestPath().search(new Target.Goal("Started"));
-        explore.choices().take(step("Hand"));
+        explore.shortestPath().startSearch(new SearchTarget.Goal("Started"));
+        explore.actionList().takeStep(step("Hand"));
         settle();
         assertEquals(1, current().depth());
-        assertEquals(3, explore.tree().orElseThrow().count());
+        assertEquals(3, explore.explorationTree().orElseThrow().nodeCount());
     }
 
     @Test
     void explorationFromATraceStartsAtItsLastState() {
-        explore.begin(Relays.subject(), Relays.lostToken());
+        explore.beginExploration(Relays.subject(), Relays.lostToken());
         settle();
         assertEquals(4, current().depth());
-        explore.path().select(1);
+        explore.traceViewModel().selectState(1);
         settle();
         assertEquals(1, current().depth());
-        assertEquals(5, explore.path().stepsProperty().get().size());
+        assertEquals(5, explore.traceViewModel().stepRowsProperty().get().size());
     }
 
     @Test
@@ -201,15 +204,16 @@ class ExploreViewModelTest {
                 runner1: Take <- runner0 Pass
                 """,
                 Files.readString(file));
-        explore.scenario().open(file);
+        explore.scenario().openScenario(file);
         settle();
-        assertEquals("", explore.scenario().messageProperty().get());
+        assertEquals("", explore.scenario().statusMessageProperty().get());
         assertEquals(0, current().depth());
         assertEquals(List.of("runner0 begins"), current().notes());
-        explore.forward();
+        explore.stepForward();
         settle();
         assertEquals(List.of("it is under way"), current().notes());
-        assertEquals("./ironwright scenario " + file, explore.scenario().commandProperty().get());
+        assertEquals(
+                "./ironwright scenario " + file, explore.scenario().commandLineProperty().get());
     }
 
     @Test
@@ -227,21 +231,21 @@ class ExploreViewModelTest {
                 runner0: Hand
                 ask: runner1.had
                 """);
-        explore.scenario().open(file);
+        explore.scenario().openScenario(file);
         settle();
-        assertTrue(explore.tree().isEmpty());
+        assertTrue(explore.explorationTree().isEmpty());
         var answers = explore.scenario().questions();
-        answers.answer("false");
+        answers.submitAnswer("false");
         settle();
         assertEquals("false is incorrect.", answers.feedbackProperty().get());
-        answers.answer("tr(ue");
+        answers.submitAnswer("tr(ue");
         settle();
         assertTrue(answers.feedbackProperty().get().startsWith("expected ="));
-        answers.answer("true");
+        answers.submitAnswer("true");
         settle();
-        assertEquals(1, explore.tree().orElseThrow().path().size());
+        assertEquals(1, explore.explorationTree().orElseThrow().activePath().size());
         assertTrue(explore.isSearchDisabled());
-        answers.answer("0");
+        answers.submitAnswer("0");
         settle();
         assertEquals(1, current().depth());
         assertFalse(explore.isSearchDisabled());
@@ -251,11 +255,11 @@ class ExploreViewModelTest {
     void malformedScenarioReportsFileAndLine(@TempDir Path folder) throws IOException {
         var file = folder.resolve("odd.scenario");
         Files.writeString(file, "Odd\n\nmodel: Relay.java\n\nrunner0 Hand\n");
-        explore.scenario().open(file);
+        explore.scenario().openScenario(file);
         settle();
         assertTrue(
-                explore.scenario().messageProperty().get().contains("odd.scenario:5"),
-                explore.scenario().messageProperty()::get);
+                explore.scenario().statusMessageProperty().get().contains("odd.scenario:5"),
+                explore.scenario().statusMessageProperty()::get);
     }
 
     @Test
@@ -264,52 +268,56 @@ class ExploreViewModelTest {
         take("Hand");
         var before = current();
         begin();
-        assertEquals(1, explore.tree().orElseThrow().count());
+        assertEquals(1, explore.explorationTree().orElseThrow().nodeCount());
         explore.moveTo(current());
         assertTrue(current() != before);
-        assertSame(current(), explore.tree().orElseThrow().roots().getFirst());
+        assertSame(current(), explore.explorationTree().orElseThrow().roots().getFirst());
     }
 
     private void begin() {
-        explore.begin(Relays.subject());
+        explore.beginExploration(Relays.subject());
         settle();
     }
 
     private void settle() {
         while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
         assertEquals(List.of(), executors.failures());
-        assertEquals("", explore.problemProperty().get());
+        assertEquals("", explore.errorMessageProperty().get());
     }
 
     private ExplorationNode current() {
-        return explore.tree().orElseThrow().current();
+        return explore.explorationTree().orElseThrow().currentNode();
     }
 
     private void take(String action) {
-        explore.choices().take(step(action));
+        explore.actionList().takeStep(step(action));
         settle();
     }
 
-    private Choice step(String action) {
-        return explore.choices().lines().get().stream()
-                .filter(line -> line instanceof Choice.Step it && it.title().equals(action))
+    private ActionListRow step(String action) {
+        return explore.actionList().visibleRows().get().stream()
+                .filter(line ->
+                        line instanceof ActionListRow.StepEntry it && it.title().equals(action))
                 .findFirst()
                 .orElseThrow();
     }
 
     private List<String> kinds() {
-        return explore.choices().packets().get().stream().map(it -> it.kind().name()).toList();
+        return explore.actionList().packetRows().get().stream()
+                .map(it -> it.changeKind().name())
+                .toList();
     }
 
     private List<String> lines() {
-        return explore.choices().lines().get().stream()
+        return explore.actionList().visibleRows().get().stream()
                 .map(line ->
                         switch (line) {
-                            case Choice.Header(var name, var _, var count) ->
+                            case ActionListRow.GroupHeader(var name, var _, var count) ->
                                     "Head " + name + " " + count;
-                            case Choice.Step step -> "Step " + step.title() + " " + step.detail();
-                            case Choice.DisabledAction it ->
-                                    "Refused " + it.title() + ": " + it.reason();
+                            case ActionListRow.StepEntry step ->
+                                    "Step " + step.title() + " " + step.messageDetail();
+                            case ActionListRow.DisabledAction it ->
+                                    "Refused " + it.title() + ": " + it.disabledReason();
                         })
                 .toList();
     }

@@ -12,14 +12,14 @@ import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.testing.Seeds;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.files.Outputs;
+import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
-import dev.ironwright.workbench.questions.QuestionsViewModel;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,9 +40,9 @@ class SavedTreeTest {
     private final ManualExecutors executors = new ManualExecutors();
     private final ExploreViewModel explore =
             new ExploreViewModel(
-                    Services.real(),
+                    BackendServices.production(),
                     executors.threads(),
-                    new Outputs(executors.threads(), new QuestionsViewModel()));
+                    new ExportWriter(executors.threads(), new ConfirmationViewModel()));
 
     @TempDir private Path folder;
 
@@ -67,7 +67,7 @@ class SavedTreeTest {
     private void roundTrip(String spec, int seed, int moves) throws IOException {
         var loaded = Loader.load(spec);
         var instance = loaded.model().within(Map.of(), Optional.empty());
-        explore.begin(new Subject(spec, loaded, instance, Plan.DEFAULT, ""));
+        explore.beginExploration(new ConfiguredModel(spec, loaded, instance, Plan.DEFAULT, ""));
         settle();
         var random = new SplittableRandom(Seeds.of(seed));
         // Some seeds need more moves to branch and to leave the bounds.
@@ -75,74 +75,74 @@ class SavedTreeTest {
             makeRandomMove(random);
             settle();
         }
-        var tree = explore.tree().orElseThrow();
+        var tree = explore.explorationTree().orElseThrow();
         assertTrue(
-                tree.nodes().stream().anyMatch(ExplorationNode::outOfBounds),
+                tree.allNodes().stream().anyMatch(ExplorationNode::isOutOfBounds),
                 "the bounds are left");
-        assertTrue(tree.count() > tree.path().size(), "there are branches");
-        for (var node : tree.nodes()) {
+        assertTrue(tree.nodeCount() > tree.activePath().size(), "there are branches");
+        for (var node : tree.allNodes()) {
             assertEquals(List.of(), node.claimResults().orElseThrow().violations());
         }
-        assertTrue(explore.scenario().findUnsaved().isPresent());
+        assertTrue(explore.scenario().findUnsavedExploration().isPresent());
 
         var file = folder.resolve(seed + ".scenario");
         explore.scenario().save(file, () -> {});
         settle();
-        assertFalse(explore.scenario().findUnsaved().isPresent());
+        assertFalse(explore.scenario().findUnsavedExploration().isPresent());
         var replayed =
                 new ScenarioReplayer(instance)
-                        .follow(Scenario.parse("saved", Files.readString(file)));
-        assertEquals(List.of(), replayed.problems());
-        assertEquals(tree.path().size(), replayed.trace().orElseThrow().length());
+                        .replay(Scenario.parse("saved", Files.readString(file)));
+        assertEquals(List.of(), replayed.failureMessages());
+        assertEquals(tree.activePath().size(), replayed.trace().orElseThrow().length());
 
-        explore.scenario().open(file);
+        explore.scenario().openScenario(file);
         settle();
-        var reopened = explore.tree().orElseThrow();
-        assertEquals("", explore.scenario().messageProperty().get());
+        var reopened = explore.explorationTree().orElseThrow();
+        assertEquals("", explore.scenario().statusMessageProperty().get());
         assertTrue(tree != reopened);
         assertEquals(contents(tree), contents(reopened));
-        assertEquals(describe(tree.current()), describe(reopened.current()));
+        assertEquals(describe(tree.currentNode()), describe(reopened.currentNode()));
     }
 
     private boolean hasBranchedAndLeftBounds() {
-        var tree = explore.tree().orElseThrow();
-        return tree.count() > tree.path().size()
-                && tree.nodes().stream().anyMatch(ExplorationNode::outOfBounds);
+        var tree = explore.explorationTree().orElseThrow();
+        return tree.nodeCount() > tree.activePath().size()
+                && tree.allNodes().stream().anyMatch(ExplorationNode::isOutOfBounds);
     }
 
     private void makeRandomMove(SplittableRandom random) {
-        var node = explore.tree().orElseThrow().current();
+        var node = explore.explorationTree().orElseThrow().currentNode();
         var availableSteps = explore.availableSteps().orElseThrow();
         var host = node.state().hosts().get(random.nextInt(node.state().hosts().size())).id();
         var triggered =
-                availableSteps.offers().stream()
+                availableSteps.enabledSteps().stream()
                         .filter(it -> it.trigger() != Trigger.AUTOMATIC)
                         .toList();
         switch (random.nextInt(16)) {
-            case 0 -> explore.back();
+            case 0 -> explore.stepBack();
             case 1 ->
                     explore.hosts()
-                            .intervene(it ->
-                                    it.stopped().isEmpty()
+                            .updateInterventions(it ->
+                                    it.stoppedHosts().isEmpty()
                                             ? it.withStopToggled(host)
-                                            : Interventions.NONE);
+                                            : UserInterventions.NONE);
             case 2 ->
                     explore.hosts()
-                            .intervene(it ->
-                                    it.isolated().isEmpty()
+                            .updateInterventions(it ->
+                                    it.isolatedHosts().isEmpty()
                                             ? it.withIsolationToggled(host)
-                                            : Interventions.NONE);
+                                            : UserInterventions.NONE);
             case 3 ->
-                    availableSteps.inFlight().stream()
+                    availableSteps.packetsInFlight().stream()
                             .findFirst()
-                            .ifPresent(it -> explore.hosts().drop(it.packet()));
+                            .ifPresent(it -> explore.hosts().dropPacket(it.packet()));
             case 4 -> explore.scenario().setNote("first line\n#@ here\n\nlast line");
             case 5 -> explore.moveTo(node.pathFromRoot().get(Math.max(0, node.depth() - 3)));
-            case 6, 7 -> explore.playback().deliverAll();
-            case 8, 9 -> explore.playback().runUntilQuiet();
+            case 6, 7 -> explore.playback().deliverAllPackets();
+            case 8, 9 -> explore.playback().runUntilQuiescent();
             default -> {
                 if (!triggered.isEmpty()) {
-                    explore.take(triggered.get(random.nextInt(triggered.size())).transition());
+                    explore.takeStep(triggered.get(random.nextInt(triggered.size())).transition());
                 }
             }
         }
@@ -150,7 +150,7 @@ class SavedTreeTest {
 
     private static Object contents(ExplorationTree tree) {
         return ImmutableMultiset.copyOf(
-                tree.nodes().stream().map(SavedTreeTest::describe).toList());
+                tree.allNodes().stream().map(SavedTreeTest::describe).toList());
     }
 
     private static Object describe(ExplorationNode node) {
@@ -158,15 +158,15 @@ class SavedTreeTest {
                 node.depth(),
                 node.state().hosts(),
                 Set.copyOf(node.state().network()),
-                node.outOfBounds(),
+                node.isOutOfBounds(),
                 node.interventions(),
                 node.notes(),
-                node.droppedBranches());
+                node.droppedBranchMessages());
     }
 
     private void settle() {
         while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
         assertEquals(List.of(), executors.failures());
-        assertEquals("", explore.problemProperty().get());
+        assertEquals("", explore.errorMessageProperty().get());
     }
 }

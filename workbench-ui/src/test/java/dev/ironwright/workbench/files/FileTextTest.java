@@ -18,30 +18,30 @@ class FileTextTest {
     void uneditedTextIsWrittenBackByteForByte(String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         var read = FileText.of(bytes);
-        assertArrayEquals(bytes, read.withText(read.text()).bytes());
+        assertArrayEquals(bytes, read.withText(read.normalizedText()).encodedBytes());
     }
 
     @Test
     void uneditedLinesKeepTheirLineEndings() {
         var mixed = FileText.of("one\r\ntwo\nthree\r\nfour\nfive\r\n");
-        assertEquals("one\ntwo\nthree\nfour\nfive\n", mixed.text());
+        assertEquals("one\ntwo\nthree\nfour\nfive\n", mixed.normalizedText());
         assertEquals(
                 "one\r\ntwo\nTHREE\r\nand\r\nfour\nfive\r\n",
-                mixed.withText("one\ntwo\nTHREE\nand\nfour\nfive\n").raw());
-        assertEquals("one\r\nfive\r\nsix", mixed.withText("one\nfive\nsix").raw());
-        assertEquals("", mixed.withText("").raw());
+                mixed.withText("one\ntwo\nTHREE\nand\nfour\nfive\n").rawText());
+        assertEquals("one\r\nfive\r\nsix", mixed.withText("one\nfive\nsix").rawText());
+        assertEquals("", mixed.withText("").rawText());
     }
 
     @Test
     void latin1AndUtf16FilesKeepTheirEncoding() throws IOException {
         var latin = FileText.of("caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals("caf\u00e9\n", latin.text());
+        assertEquals("caf\u00e9\n", latin.normalizedText());
         assertArrayEquals(
                 "th\u00e9\n".getBytes(StandardCharsets.ISO_8859_1),
-                latin.withText("th\u00e9\n").bytes());
-        assertThrows(IOException.class, () -> latin.withText("a \u2192 b").bytes());
+                latin.withText("th\u00e9\n").encodedBytes());
+        assertThrows(IOException.class, () -> latin.withText("a \u2192 b").encodedBytes());
         var wide = ("\uFEFF" + "a\r\n").getBytes(StandardCharsets.UTF_16LE);
-        assertEquals("a\n", FileText.of(wide).text());
-        assertArrayEquals(wide, FileText.of(wide).withText("a\n").bytes());
+        assertEquals("a\n", FileText.of(wide).normalizedText());
+        assertArrayEquals(wide, FileText.of(wide).withText("a\n").encodedBytes());
     }
 }

@@ -27,41 +27,43 @@ class LibraryViewModelTest {
 
     @Test
     void modelVariantsAreLabelledAsBugOrConfiguration() {
-        var variants = library.items().get().getFirst().children().getLast().children();
+        var variants = library.visibleItems().get().getFirst().children().getLast().children();
         assertEquals(
-                List.of(LibraryItem.Kind.BUG, LibraryItem.Kind.CONFIGURATION),
+                List.of(LibraryItem.ItemKind.BUG, LibraryItem.ItemKind.CONFIGURATION),
                 variants.stream().map(LibraryItem::kind).toList());
     }
 
     @Test
     void searchMatchesProtocolSummariesAndVariantNames() {
-        library.searchProperty().set("RING");
+        library.searchTextProperty().set("RING");
         assertEquals(List.of("Protocols", "lock"), visibleNames());
-        library.searchProperty().set("forgets vote");
+        library.searchTextProperty().set("forgets vote");
         assertEquals(List.of("Protocols", "paxos", "paxos:forgets-vote"), visibleNames());
-        library.searchProperty().set("nothing like it");
+        library.searchTextProperty().set("nothing like it");
         assertEquals(List.of(), visibleNames());
     }
 
     @Test
     void recentFilesAreListedNewestFirstAndPersisted() {
-        library.addRecent("/home/a/One.java");
-        library.addRecent("/home/a/Two.java");
-        library.addRecent("/home/a/One.java");
+        library.addRecentFile("/home/a/One.java");
+        library.addRecentFile("/home/a/Two.java");
+        library.addRecentFile("/home/a/One.java");
         assertEquals(List.of("/home/a/One.java", "/home/a/Two.java"), visibleNames().subList(1, 3));
         assertEquals(
-                "Your models", library().items().get().getFirst().title(), "in the next window");
-        library.removeRecent("/home/a/One.java");
-        library.removeRecent("/home/a/Two.java");
+                "Your models",
+                library().visibleItems().get().getFirst().title(),
+                "in the next window");
+        library.removeRecentFile("/home/a/One.java");
+        library.removeRecentFile("/home/a/Two.java");
         assertEquals("Protocols", visibleNames().getFirst());
     }
 
     @Test
     void variantOfABuiltInProtocolIsNotTreatedAsAFile() {
-        assertFalse(library.isFile("paxos"));
-        assertFalse(library.isFile("paxos:own-value"));
-        assertTrue(library.isFile("Paxos.java"));
-        assertTrue(library.isFile("/tmp/Paxos.java:bug"));
+        assertFalse(library.isFilePath("paxos"));
+        assertFalse(library.isFilePath("paxos:own-value"));
+        assertTrue(library.isFilePath("Paxos.java"));
+        assertTrue(library.isFilePath("/tmp/Paxos.java:bug"));
     }
 
     private LibraryViewModel library() {
@@ -80,12 +82,12 @@ class LibraryViewModelTest {
                                                                 "own-value", "Story.", false)))),
                         settings,
                         ManualExecutors.immediate());
-        created.load();
+        created.loadProtocols();
         return created;
     }
 
     private List<String> visibleNames() {
-        return library.items().get().stream().flatMap(LibraryViewModelTest::names).toList();
+        return library.visibleItems().get().stream().flatMap(LibraryViewModelTest::names).toList();
     }
 
     private static Stream<String> names(LibraryItem item) {

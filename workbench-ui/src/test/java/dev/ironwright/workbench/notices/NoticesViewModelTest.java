@@ -17,35 +17,35 @@ class NoticesViewModelTest {
         notices.reportError(new IllegalStateException("odd"));
         var notice = notices.notices().getFirst();
         assertEquals("odd", notice.text());
-        assertTrue(notice.details().contains("NoticesViewModelTest"), notice::details);
+        assertTrue(notice.stackTrace().contains("NoticesViewModelTest"), notice::stackTrace);
     }
 
     @Test
     void infoNoticesExpireButErrorNoticesDoNot() {
         notices.reportError(new IllegalStateException("odd"));
-        notices.inform("Saved");
-        notices.inform("long ".repeat(40));
-        notices.elapse(Duration.ofSeconds(5));
+        notices.showInformation("Saved");
+        notices.showInformation("long ".repeat(40));
+        notices.ageNotices(Duration.ofSeconds(5));
         assertEquals(3, texts().size());
-        notices.elapse(Duration.ofSeconds(5));
+        notices.ageNotices(Duration.ofSeconds(5));
         assertEquals(List.of("long ".repeat(40), "odd"), texts());
-        notices.elapse(Duration.ofHours(1));
+        notices.ageNotices(Duration.ofHours(1));
         assertEquals(List.of("odd"), texts());
     }
 
     @Test
     void repeatingANoticeRestartsItsExpiryTimer() {
-        notices.inform("Saved");
-        notices.elapse(Duration.ofSeconds(5));
-        notices.inform("Saved");
-        notices.elapse(Duration.ofSeconds(5));
+        notices.showInformation("Saved");
+        notices.ageNotices(Duration.ofSeconds(5));
+        notices.showInformation("Saved");
+        notices.ageNotices(Duration.ofSeconds(5));
         assertEquals(List.of("Saved"), texts());
     }
 
     @Test
     void infoNoticesAreEvictedBeforeErrorsWhenTheListIsFull() {
         notices.reportError(new IllegalStateException("odd"));
-        List.of("a", "b", "c").forEach(notices::inform);
+        List.of("a", "b", "c").forEach(notices::showInformation);
         assertEquals(List.of("c", "b", "odd"), texts());
     }
 
@@ -60,7 +60,7 @@ class NoticesViewModelTest {
         }
         assertEquals(1, notices.notices().size());
         for (int i = 0; i < 9; i++) {
-            notices.inform("number " + i);
+            notices.showInformation("number " + i);
         }
         assertEquals(3, notices.notices().size());
         assertEquals("number 8", notices.notices().getFirst().text());

@@ -27,7 +27,7 @@ class BannerTest {
         assertEquals(
                 "288 distinct states, 864 generated, 144 left on the queue, depth 7, 0.21 s;"
                         + " fingerprint collision probability 2.2e-15. Goals reached: Started.",
-                summary.detail());
+                summary.detailText());
         assertEquals(
                 "Warning: Take was never enabled.\nWarning: NeverTwice was never evaluated:"
                         + " no explored state has values for its parameters.",
@@ -41,8 +41,10 @@ class BannerTest {
         assertEquals(
                 "relay · No violation in all behaviours of up to 14 states; stopped on request.",
                 summary.headline());
-        assertTrue(summary.detail().contains("This is not a proof"), summary::detail);
-        assertTrue(summary.detail().contains("Goals not reached so far: Done."), summary::detail);
+        assertTrue(summary.detailText().contains("This is not a proof"), summary::detailText);
+        assertTrue(
+                summary.detailText().contains("Goals not reached so far: Done."),
+                summary::detailText);
     }
 
     @Test
@@ -52,7 +54,7 @@ class BannerTest {
         assertEquals(
                 "relay · Violated: NeverTwice[runner=runner1] is false after 4 steps.",
                 summary.headline());
-        assertEquals("runner=runner1 (token=true, had=2)", summary.evidence());
+        assertEquals("runner=runner1 (token=true, had=2)", summary.monospacedText());
     }
 
     @Test
@@ -90,14 +92,15 @@ class BannerTest {
         assertEquals(
                 "relay · Error: a step throws nothing: thrown=ArithmeticException.",
                 summary.headline());
-        assertEquals("Guard the division.", summary.detail());
-        assertEquals("in Hand   runner0", summary.evidence());
+        assertEquals("Guard the division.", summary.detailText());
+        assertEquals("in Hand   runner0", summary.monospacedText());
     }
 
     private static Banner bannerFor(Verdict verdict) {
         var subject = Relays.subject();
         return Banner.of(
                 subject.name(),
-                subject.document(Relays.withoutLiveness(Relays.report(verdict))).summary());
+                subject.toCheckDocument(Relays.withoutLiveness(Relays.report(verdict)))
+                        .summaryReport());
     }
 }

@@ -39,7 +39,7 @@ class BannerViewModelTest {
         assertEquals("relay is ready", headline());
         disabledReason.set("runners: needs a value");
         assertEquals("relay cannot run yet", headline());
-        assertEquals("runners: needs a value", banner.banner().get().detail());
+        assertEquals("runners: needs a value", banner.banner().get().detailText());
     }
 
     @Test
@@ -53,12 +53,12 @@ class BannerViewModelTest {
 
     @Test
     void bannerShowsEachPhaseOfASearchAndThenItsVerdict() {
-        run.start(Relays.subject());
+        run.startSearch(Relays.subject());
         assertEquals("Exploring relay", headline());
         run.togglePause();
         assertEquals("relay is paused", headline());
         assertEquals(Severity.WAITING, banner.banner().get().severity());
-        run.stop();
+        run.stopSearch();
         assertEquals("Stopping relay", headline());
         executors.runBackgroundTasks();
         executors.runFxTasks();
@@ -68,7 +68,7 @@ class BannerViewModelTest {
 
     @Test
     void verdictIsMarkedOutdatedAfterAnEdit() {
-        run.start(Relays.subject());
+        run.startSearch(Relays.subject());
         executors.runBackgroundTasks();
         executors.runFxTasks();
         run.markOutdated();

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 class RunViewModelTest {
 
-    private static final Subject SUBJECT = Relays.subject();
+    private static final ConfiguredModel SUBJECT = Relays.subject();
     private static final Report HOLDS = Relays.report(new Verdict.Holds());
 
     private final ManualExecutors executors = new ManualExecutors();
@@ -34,37 +34,37 @@ class RunViewModelTest {
                     }
                     return HOLDS;
                 });
-        run.start(SUBJECT);
+        run.startSearch(SUBJECT);
         executors.runBackgroundTasks();
         assertEquals(2, executors.runFxTasks(), "the newest photograph and the report");
-        assertEquals(2, run.history().points().size());
-        assertEquals(1000, run.history().points().getFirst().distinct());
+        assertEquals(2, run.searchHistory().samples().size());
+        assertEquals(1000, run.searchHistory().samples().getFirst().distinctStateCount());
         assertInstanceOf(RunState.Finished.class, run.stateProperty().get());
     }
 
     @Test
     void pauseAndStopAreForwardedToTheSearch() {
         var run = run(_ -> HOLDS);
-        run.start(SUBJECT);
+        run.startSearch(SUBJECT);
         run.togglePause();
-        assertTrue(run.paused().get());
+        assertTrue(run.isPaused().get());
         run.togglePause();
-        assertFalse(run.paused().get());
+        assertFalse(run.isPaused().get());
         run.togglePause();
-        run.stop();
-        assertTrue(run.running().get());
+        run.stopSearch();
+        assertTrue(run.isRunning().get());
         executors.runBackgroundTasks();
         assertTrue(control.orElseThrow().stopped());
         assertFalse(control.orElseThrow().proceed(), "a stopped search does not go on");
         executors.runFxTasks();
-        assertFalse(run.running().get());
+        assertFalse(run.isRunning().get());
     }
 
     @Test
     void startIsIgnoredWhileASearchIsRunning() {
         var run = run(_ -> HOLDS);
-        run.start(SUBJECT);
-        run.start(SUBJECT);
+        run.startSearch(SUBJECT);
+        run.startSearch(SUBJECT);
         assertEquals(1, executors.runBackgroundTasks());
     }
 
@@ -74,33 +74,33 @@ class RunViewModelTest {
                 run(_ -> {
                     throw new IllegalStateException("out of luck");
                 });
-        run.start(SUBJECT);
+        run.startSearch(SUBJECT);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         var crashed = assertInstanceOf(RunState.Crashed.class, run.stateProperty().get());
-        assertEquals("out of luck", crashed.thrown().getMessage());
+        assertEquals("out of luck", crashed.failure().getMessage());
     }
 
     @Test
     void editMakesTheResultOutdatedUntilTheNextRun() {
         var run = run(_ -> HOLDS);
         run.markOutdated();
-        assertFalse(run.outdatedProperty().get(), "nothing was run");
-        run.start(SUBJECT);
+        assertFalse(run.resultOutdatedProperty().get(), "nothing was run");
+        run.startSearch(SUBJECT);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         run.markOutdated();
-        assertTrue(run.outdatedProperty().get());
-        run.start(SUBJECT);
-        assertFalse(run.outdatedProperty().get());
+        assertTrue(run.resultOutdatedProperty().get());
+        run.startSearch(SUBJECT);
+        assertFalse(run.resultOutdatedProperty().get());
     }
 
     @Test
     void clearResultDiscardsAFinishedSearchButNotARunningOne() {
         var run = run(_ -> HOLDS);
-        run.start(SUBJECT);
+        run.startSearch(SUBJECT);
         run.clearResult();
-        assertTrue(run.running().get());
+        assertTrue(run.isRunning().get());
         executors.runBackgroundTasks();
         executors.runFxTasks();
         run.clearResult();

@@ -26,17 +26,17 @@ class StatisticTilesTest {
     void historyOfALongSearchHasABoundedNumberOfPoints() {
         var history = new SearchHistory();
         for (int i = 1; i <= 100_000; i++) {
-            history.add(new Census(i, i, 1, 0, 0, Duration.ofMillis(100L * i)));
+            history.addSample(new Census(i, i, 1, 0, 0, Duration.ofMillis(100L * i)));
         }
-        var points = history.points();
+        var points = history.samples();
         assertTrue(points.size() <= 600, () -> points.size() + " points");
         assertTrue(points.size() >= 200, () -> points.size() + " points");
-        assertEquals(1, points.getFirst().distinct());
+        assertEquals(1, points.getFirst().distinctStateCount());
     }
 
     @Test
     void coverageTableMarksUntakenActionsAndUnevaluatedClaims() {
-        var rows = CoverageRow.of(Relays.report(new Verdict.Holds()));
+        var rows = CoverageRow.rowsOf(Relays.report(new Verdict.Holds()));
         assertEquals(
                 List.of(
                         new CoverageRow(

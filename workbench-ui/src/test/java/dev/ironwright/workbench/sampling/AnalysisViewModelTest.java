@@ -21,45 +21,46 @@ class AnalysisViewModelTest {
 
     @Test
     void onlyTheNewestProgressIsShown() {
-        model.start(
+        model.startAnalysis(
                 "Walking",
                 (_, progress) -> {
                     progress.accept("1 walk");
                     progress.accept("2 walks");
                     return List.of(ReportLine.of(Style.TEXT, "done"));
                 });
-        assertEquals("Walking", model.statusProperty().get());
+        assertEquals("Walking", model.progressMessageProperty().get());
         assertTrue(model.isBusy().get());
         executors.runBackgroundTasks();
         assertEquals(2, executors.runFxTasks(), "one for the progress, one for the end");
-        assertEquals("done", model.reportProperty().get().getFirst().text());
+        assertEquals("done", model.reportLinesProperty().get().getFirst().text());
         assertFalse(model.isBusy().get());
     }
 
     @Test
     void resultIsDiscardedIfItArrivesAfterTheAnalysisWasCleared() {
-        model.start("Walking", (_, _) -> List.of(ReportLine.of(Style.TEXT, "of another model")));
+        model.startAnalysis(
+                "Walking", (_, _) -> List.of(ReportLine.of(Style.TEXT, "of another model")));
         model.clear();
         executors.runBackgroundTasks();
         executors.runFxTasks();
-        assertEquals(List.of(), model.reportProperty().get());
+        assertEquals(List.of(), model.reportLinesProperty().get());
     }
 
     @Test
     void cancelStopsTheAnalysisAndKeepsItsPartialReport() {
-        model.start(
+        model.startAnalysis(
                 "Walking",
                 (control, _) ->
                         List.of(ReportLine.of(Style.TEXT, "goes on: " + control.proceed())));
         model.cancel();
         executors.runBackgroundTasks();
         executors.runFxTasks();
-        assertEquals("goes on: false", model.reportProperty().get().getFirst().text());
+        assertEquals("goes on: false", model.reportLinesProperty().get().getFirst().text());
     }
 
     @Test
     void exceptionMessageIsShownAsTheReport() {
-        model.start(
+        model.startAnalysis(
                 "Walking",
                 (_, _) -> {
                     throw new IllegalArgumentException("no walk here");
@@ -67,19 +68,21 @@ class AnalysisViewModelTest {
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertEquals(
-                List.of(ReportLine.of(Style.BAD, "no walk here")), model.reportProperty().get());
+                List.of(ReportLine.of(Style.BAD, "no walk here")),
+                model.reportLinesProperty().get());
     }
 
     @Test
     void simulationWithoutASeedPicksOneAndShowsItInTheCommandLine() {
-        var form = new WalkFormViewModel(() -> 42);
-        form.guidedProperty().set(false);
+        var form = new SimulationFormViewModel(() -> 42);
+        form.prefersRareStepsProperty().set(false);
         assertEquals(
                 "{--seed=42, --walks=1000, --max-depth=100, --guided=off}",
-                WalkFormViewModel.flags(form.plan(true)).toString());
-        form.walksProperty().set("many");
-        assertThrows(IllegalArgumentException.class, () -> form.plan(true));
-        form.walksProperty().set("7");
-        assertEquals(new WalkPlan(42, 7, 100, true, WalkPlan.Choice.UNIFORM), form.plan(true));
+                SimulationFormViewModel.commandLineOptions(form.toWalkPlan(true)).toString());
+        form.walkCountTextProperty().set("many");
+        assertThrows(IllegalArgumentException.class, () -> form.toWalkPlan(true));
+        form.walkCountTextProperty().set("7");
+        assertEquals(
+                new WalkPlan(42, 7, 100, true, WalkPlan.Choice.UNIFORM), form.toWalkPlan(true));
     }
 }

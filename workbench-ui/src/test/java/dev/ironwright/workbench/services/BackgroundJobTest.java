@@ -37,8 +37,8 @@ class BackgroundJobTest {
     @Test
     void discardedRunIsStoppedAndDeliversNothing() {
         start("one");
-        var control = job.control();
-        job.discard();
+        var control = job.stopControl();
+        job.discardRun();
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertTrue(control.stopped());
@@ -62,12 +62,12 @@ class BackgroundJobTest {
 
     @Test
     void restartingAJobDiscardsResultsOfItsEarlierTasks() {
-        job.add(() -> "stale", received::add, executors.failures()::add);
-        job.add(() -> List.<String>of().getFirst(), received::add, executors.failures()::add);
-        var first = job.stillCurrent();
+        job.addTask(() -> "stale", received::add, executors.failures()::add);
+        job.addTask(() -> List.<String>of().getFirst(), received::add, executors.failures()::add);
+        var first = job.isRunStillCurrent();
         job.start(() -> "started", received::add);
-        var second = job.stillCurrent();
-        job.add(() -> "added", received::add, executors.failures()::add);
+        var second = job.isRunStillCurrent();
+        job.addTask(() -> "added", received::add, executors.failures()::add);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertEquals(List.of("started", "added"), received);

@@ -26,7 +26,7 @@ class ChangedLinesTest {
                                 new Variant.Hunk(7, List.of("gone"), List.of()),
                                 new Variant.Hunk(9, List.of("x"), List.of("not there"))));
         assertEquals(
-                List.of(new ChangedLines.Block(2, 3)),
-                ChangedLines.of(variant, "one\n    two\n  three\nfour\n"));
+                List.of(new ChangedLines.LineRange(2, 3)),
+                ChangedLines.locate(variant, "one\n    two\n  three\nfour\n"));
     }
 }

@@ -37,16 +37,16 @@ class SourceViewModelTest {
     @Test
     void openedFileIsCompiledAndWritable() {
         open(file.toString());
-        assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
         assertEquals(Optional.of(file), source.saveLocationProperty().get());
-        assertEquals(List.of(), source.problemsProperty().get());
+        assertEquals(List.of(), source.diagnosticsProperty().get());
     }
 
     @Test
     void builtInProtocolIsReadOnly() {
         open("lock");
         assertEquals(Optional.empty(), source.saveLocationProperty().get());
-        assertEquals("Lock.java", source.fileProperty().get().orElseThrow().shortName());
+        assertEquals("Lock.java", source.displayedFileProperty().get().orElseThrow().shortName());
     }
 
     @Test
@@ -54,17 +54,18 @@ class SourceViewModelTest {
         open(file.toString());
         var broken = Relays.text().replace("return skip(\"has no token\");", "return skip(7);");
         edit(broken);
-        assertTrue(source.dirtyProperty().get());
-        source.save();
+        assertTrue(source.hasUnsavedChangesProperty().get());
+        source.saveAndCompile();
         settle();
-        assertFalse(source.dirtyProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
         assertEquals(broken, Files.readString(file));
-        assertInstanceOf(ModelState.Broken.class, source.stateProperty().get());
-        var problem = source.problemsProperty().get().getFirst();
-        assertEquals(Problem.Severity.ERROR, problem.severity());
+        assertInstanceOf(
+                CompilationState.LoadFailed.class, source.compilationStateProperty().get());
+        var problem = source.diagnosticsProperty().get().getFirst();
+        assertEquals(SourceDiagnostic.Severity.ERROR, problem.severity());
         var line = broken.lines().toList().get(problem.line() - 1);
         assertTrue(line.contains("skip(7)"), line);
-        assertEquals(file.toString(), source.fileProperty().get().orElseThrow().name());
+        assertEquals(file.toString(), source.displayedFileProperty().get().orElseThrow().name());
     }
 
     @Test
@@ -73,8 +74,8 @@ class SourceViewModelTest {
         open(file.toString());
         assertEquals(
                 "public class Relay {",
-                source.fileProperty().get().orElseThrow().textProperty().get());
-        assertFalse(source.problemsProperty().get().isEmpty());
+                source.displayedFileProperty().get().orElseThrow().textProperty().get());
+        assertFalse(source.diagnosticsProperty().get().isEmpty());
     }
 
     @Test
@@ -83,9 +84,10 @@ class SourceViewModelTest {
         Files.writeString(
                 file, text.replace("self.had", "self.had[0]").replace("had < 2", "had[0] < 2"));
         open(file.toString());
-        assertInstanceOf(ModelState.Broken.class, source.stateProperty().get());
-        var problem = source.problemsProperty().get().getFirst();
-        assertEquals(file.toString(), problem.file());
+        assertInstanceOf(
+                CompilationState.LoadFailed.class, source.compilationStateProperty().get());
+        var problem = source.diagnosticsProperty().get().getFirst();
+        assertEquals(file.toString(), problem.filePath());
         assertTrue(problem.line() > 0, problem::toString);
     }
 
@@ -95,29 +97,32 @@ class SourceViewModelTest {
         Files.writeString(
                 secondFile, "package dev.ironwright.workbench.fixtures;\nclass More {}\n");
         open(folder.toString());
-        assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
         assertEquals(
                 List.of("More.java", "Relay.java"),
-                source.filesProperty().get().stream().map(OpenFile::shortName).toList());
-        source.show("More.java");
+                source.openFilesProperty().get().stream().map(OpenFile::shortName).toList());
+        source.showFile("More.java");
         edit("package dev.ironwright.workbench.fixtures;\nclass More { int x }\n");
-        source.save();
+        source.saveAndCompile();
         settle();
         assertTrue(Files.readString(secondFile).contains("int x"));
-        assertEquals(secondFile.toString(), source.problemsProperty().get().getFirst().file());
+        assertEquals(
+                secondFile.toString(), source.diagnosticsProperty().get().getFirst().filePath());
     }
 
     @Test
     void unknownModelNameIsReportedAsALoadError() {
         open("no-such-protocol");
-        var broken = assertInstanceOf(ModelState.Broken.class, source.stateProperty().get());
-        assertTrue(broken.reason().contains("no-such-protocol"), broken::reason);
+        var broken =
+                assertInstanceOf(
+                        CompilationState.LoadFailed.class, source.compilationStateProperty().get());
+        assertTrue(broken.failureReason().contains("no-such-protocol"), broken::failureReason);
     }
 
     @Test
     void openingASecondModelDiscardsThePendingLoad() {
-        source.open("lock");
-        source.open(file.toString());
+        source.openModel("lock");
+        source.openModel(file.toString());
         settle();
         assertTrue(text().contains("class Relay"));
     }
@@ -128,8 +133,8 @@ class SourceViewModelTest {
         Files.writeString(file, Relays.text() + "// theirs\n");
         poll();
         assertTrue(text().endsWith("// theirs\n"));
-        assertFalse(source.dirtyProperty().get());
-        assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
         var models = new ArrayList<Loaded>();
         Files.writeString(file, Relays.text());
         source.withCurrentModel(models::add);
@@ -142,20 +147,20 @@ class SourceViewModelTest {
         open(file.toString());
         edit(Relays.text() + "// mine\n");
         Files.writeString(file, Relays.text() + "// theirs\n");
-        source.save();
+        source.saveAndCompile();
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"));
         var conflict = source.conflictingFileProperty().get().orElseThrow();
         assertInstanceOf(
-                EditConflict.Changed.class, conflict.conflictProperty().get().orElseThrow());
-        source.save();
+                EditConflict.ChangedOnDisk.class, conflict.conflictProperty().get().orElseThrow());
+        source.saveAndCompile();
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"), "not the second time either");
-        source.keepMine(conflict);
-        source.save();
+        source.keepEditorVersion(conflict);
+        source.saveAndCompile();
         settle();
         assertTrue(Files.readString(file).endsWith("// mine\n"));
-        assertFalse(source.dirtyProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
     }
 
     @Test
@@ -163,10 +168,10 @@ class SourceViewModelTest {
         open(file.toString());
         edit(Relays.text() + "// same\n");
         Files.writeString(file, Relays.text() + "// same\n");
-        source.save();
+        source.saveAndCompile();
         settle();
-        assertFalse(source.dirtyProperty().get());
-        assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
     }
 
     @Test
@@ -174,15 +179,15 @@ class SourceViewModelTest {
         open(file.toString());
         Files.delete(file);
         poll();
-        assertTrue(source.dirtyProperty().get());
-        source.save();
+        assertTrue(source.hasUnsavedChangesProperty().get());
+        source.saveAndCompile();
         settle();
         assertFalse(Files.exists(file));
-        source.keepMine(source.conflictingFileProperty().get().orElseThrow());
-        source.save();
+        source.keepEditorVersion(source.conflictingFileProperty().get().orElseThrow());
+        source.saveAndCompile();
         settle();
         assertEquals(Relays.text(), Files.readString(file));
-        assertFalse(source.dirtyProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
     }
 
     @Test
@@ -194,7 +199,7 @@ class SourceViewModelTest {
         Files.move(secondFile, folder.resolve("Other.java"));
         poll();
         assertEquals(List.of("Other.java", "Relay.java"), names());
-        source.show("Other.java");
+        source.showFile("Other.java");
         edit("package dev.ironwright.workbench.fixtures;\nclass Mine {}\n");
         Files.delete(folder.resolve("Other.java"));
         poll();
@@ -203,7 +208,7 @@ class SourceViewModelTest {
         source.closeFile(source.conflictingFileProperty().get().orElseThrow());
         settle();
         assertEquals(List.of("Relay.java"), names());
-        assertFalse(source.dirtyProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
     }
 
     @Test
@@ -212,7 +217,7 @@ class SourceViewModelTest {
         Files.delete(file);
         Files.createDirectory(file);
         edit("changed");
-        source.save();
+        source.saveAndCompile();
         settle();
         var conflict =
                 source.conflictingFileProperty().get().orElseThrow().conflictProperty().get();
@@ -226,9 +231,9 @@ class SourceViewModelTest {
         var windows = "\uFEFF" + Relays.text().replace("\n", "\r\n").stripTrailing();
         Files.writeString(file, windows);
         open(file.toString());
-        assertFalse(source.dirtyProperty().get());
+        assertFalse(source.hasUnsavedChangesProperty().get());
         edit(text().replace("has no token", "hat kein Token – noch"));
-        source.save();
+        source.saveAndCompile();
         settle();
         assertEquals(
                 windows.replace("has no token", "hat kein Token – noch"), Files.readString(file));
@@ -238,17 +243,17 @@ class SourceViewModelTest {
     void saveInvokesCallbackOnlyIfTheModelCompiles() {
         open(file.toString());
         var models = new ArrayList<Loaded>();
-        source.save(models::add);
+        source.saveAndCompile(models::add);
         settle();
         assertEquals(1, models.size());
         edit("nonsense");
-        source.save(models::add);
+        source.saveAndCompile(models::add);
         settle();
         assertEquals(1, models.size());
     }
 
     private List<String> names() {
-        return source.filesProperty().get().stream().map(OpenFile::shortName).toList();
+        return source.openFilesProperty().get().stream().map(OpenFile::shortName).toList();
     }
 
     private void poll() {
@@ -257,7 +262,7 @@ class SourceViewModelTest {
     }
 
     private void open(String spec) {
-        source.open(spec);
+        source.openModel(spec);
         settle();
     }
 
@@ -266,10 +271,10 @@ class SourceViewModelTest {
     }
 
     private void edit(String text) {
-        source.fileProperty().get().orElseThrow().textProperty().set(text);
+        source.displayedFileProperty().get().orElseThrow().textProperty().set(text);
     }
 
     private String text() {
-        return source.fileProperty().get().orElseThrow().textProperty().get();
+        return source.displayedFileProperty().get().orElseThrow().textProperty().get();
     }
 }

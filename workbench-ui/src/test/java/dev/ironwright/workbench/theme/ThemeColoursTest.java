@@ -25,7 +25,7 @@ class ThemeColoursTest {
         var styleSheet = read("/dev/ironwright/workbench/theme/workbench.css");
         var defined = new TreeSet<String>();
         addDeclared(read(theme.userAgentStylesheet()), defined);
-        addDeclared(block(styleSheet, "." + theme.label()), defined);
+        addDeclared(block(styleSheet, "." + theme.settingsName()), defined);
 
         var referenced = new TreeSet<String>();
         DECLARATION

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
-import dev.ironwright.invariants.report.diagram.Sequencer;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
@@ -24,8 +24,8 @@ class SequencerTest {
     void arrowConnectsTheSendingAndReceivingSteps() {
         assertEquals(
                 List.of(
-                        new Arrow("Pass(lap=1)", 0, 1, 1, 2, Fate.RECEIVED),
-                        new Arrow("Pass(lap=2)", 1, 3, 0, 4, Fate.DROPPED)),
+                        new Arrow("Pass(lap=1)", 0, 1, 1, 2, PacketOutcome.RECEIVED),
+                        new Arrow("Pass(lap=2)", 1, 3, 0, 4, PacketOutcome.DROPPED)),
                 sequence(Relays.lostToken()).arrows());
     }
 
@@ -34,7 +34,7 @@ class SequencerTest {
         var sequence = sequence(Relays.lostToken());
         assertEquals(
                 List.of("runner0", "runner1"),
-                sequence.lanes().stream().map(Sequence.Lane::name).toList());
+                sequence.lanes().stream().map(SequenceDiagram.Lane::name).toList());
         assertEquals(
                 List.of(
                         "-1 Initial state",
@@ -42,7 +42,7 @@ class SequencerTest {
                         "1 Take",
                         "1 Hand",
                         "-1 the network loses a packet"),
-                sequence.rows().stream().map(row -> row.lane() + " " + row.title()).toList());
+                sequence.rows().stream().map(row -> row.laneIndex() + " " + row.title()).toList());
     }
 
     @Test
@@ -50,7 +50,7 @@ class SequencerTest {
         var packet = Relay.pass(0, 1, 1);
         var trace = new Trace(state(), List.of()).then(sent(packet, state(packet)));
         assertEquals(
-                List.of(new Arrow("Pass(lap=1)", 0, 1, 1, 2, Fate.PENDING)),
+                List.of(new Arrow("Pass(lap=1)", 0, 1, 1, 2, PacketOutcome.PENDING)),
                 sequence(trace).arrows());
     }
 
@@ -62,11 +62,11 @@ class SequencerTest {
                         .then(sent(packet, state(packet, packet)))
                         .then(received(packet, state(packet)))
                         .then(received(packet, state()));
-        assertEquals(List.of(0, 1), sequence(trace).arrows().stream().map(Arrow::sentAt).toList());
+        assertEquals(List.of(0, 1), sequence(trace).arrows().stream().map(Arrow::sendRow).toList());
     }
 
-    private static Sequence sequence(Trace trace) {
-        return Sequencer.of(trace, Relays.instance());
+    private static SequenceDiagram sequence(Trace trace) {
+        return SequenceDiagramBuilder.of(trace, Relays.instance());
     }
 
     private static GlobalState state(Packet<?>... network) {

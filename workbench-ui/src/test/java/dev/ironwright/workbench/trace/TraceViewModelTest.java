@@ -10,13 +10,13 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Implementation;
-import dev.ironwright.workbench.services.Services;
-import dev.ironwright.workbench.trace.detail.CodeSpot;
-import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.GeneratedImplementation;
+import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
+import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;
 
@@ -28,12 +28,12 @@ import java.util.Optional;
 
 class TraceViewModelTest {
 
-    private static final Subject SUBJECT = Relays.subject();
+    private static final ConfiguredModel SUBJECT = Relays.subject();
     private static final SourceFile GENERATED = new SourceFile("Runner.java", "void hand() {}\n");
 
     private final ManualExecutors executors = new ManualExecutors();
     private int queryCount;
-    private final Services.DisabledActions whyNot =
+    private final BackendServices.DisabledActionFinder whyNot =
             (_, _) -> {
                 queryCount++;
                 return List.of(
@@ -43,64 +43,75 @@ class TraceViewModelTest {
                                 Optional.empty(),
                                 "has no token"));
             };
-    private final Services.CodeGenerator generator =
-            _ -> new Implementation(List.of(GENERATED), Map.of("Hand", new Span(GENERATED, 1, 1)));
+    private final BackendServices.CodeGenerator generator =
+            _ ->
+                    new GeneratedImplementation(
+                            List.of(GENERATED), Map.of("Hand", new Span(GENERATED, 1, 1)));
     private final TraceViewModel trace = new TraceViewModel(whyNot, generator, executors.threads());
 
     @Test
     void counterexampleOpensWithItsLastStepSelected() {
         showTraces();
-        assertEquals(4, trace.selectedProperty().get());
-        var last = trace.stepsProperty().get().getLast();
-        assertEquals(Optional.of(DisplayedTrace.Ending.VIOLATED), last.ending());
-        assertEquals("✕ Pass(lap=2) from runner1 to runner0", last.detail());
+        assertEquals(4, trace.selectedStateIndexProperty().get());
+        var last = trace.stepRowsProperty().get().getLast();
+        assertEquals(Optional.of(DisplayedTrace.TraceOutcome.VIOLATED), last.outcome());
+        assertEquals("✕ Pass(lap=2) from runner1 to runner0", last.messageDetail());
     }
 
     @Test
     void navigationStopsAtBothEndsOfTheTrace() {
         showTraces();
-        trace.next();
-        assertEquals(4, trace.selectedProperty().get());
-        trace.first();
-        trace.previous();
-        assertEquals(0, trace.selectedProperty().get());
-        trace.select(99);
-        assertEquals(0, trace.selectedProperty().get());
-        trace.last();
-        assertEquals(4, trace.selectedProperty().get());
+        trace.selectNextStep();
+        assertEquals(4, trace.selectedStateIndexProperty().get());
+        trace.selectFirstState();
+        trace.selectPreviousStep();
+        assertEquals(0, trace.selectedStateIndexProperty().get());
+        trace.selectState(99);
+        assertEquals(0, trace.selectedStateIndexProperty().get());
+        trace.selectLastState();
+        assertEquals(4, trace.selectedStateIndexProperty().get());
     }
 
     @Test
     void statePaneMarksFieldsChangedByTheSelectedStep() {
         showTraces();
-        trace.select(2);
-        var cards = trace.cardsProperty().get();
-        assertEquals(List.of(false, true), cards.stream().map(StateCard::changed).toList());
-        assertEquals(Optional.of("false"), cards.get(1).fields().getFirst().before());
-        var packets = trace.networkProperty().get();
-        assertEquals(List.of(Field.Kind.REMOVED), packets.stream().map(PacketLine::kind).toList());
+        trace.selectState(2);
+        var cards = trace.stateCardsProperty().get();
+        assertEquals(List.of(false, true), cards.stream().map(StateCard::hasChanges).toList());
+        assertEquals(Optional.of("false"), cards.get(1).fieldDiffs().getFirst().oldValueText());
+        var packets = trace.packetLinesProperty().get();
+        assertEquals(
+                List.of(FieldDiff.ChangeKind.REMOVED),
+                packets.stream().map(PacketLine::changeKind).toList());
     }
 
     @Test
     void selectedActionIsShownInBothModelSourceAndGeneratedCode() {
         showTraces();
-        trace.select(1);
+        trace.selectState(1);
         assertEquals(
-                "Generating the implementation…", reason(trace.code().generatedProperty().get()));
+                "Generating the implementation…",
+                reason(trace.codeViewModel().generatedCodeLocationProperty().get()));
         executors.runBackgroundTasks();
         executors.runFxTasks();
-        var model = assertInstanceOf(CodeSpot.Found.class, trace.code().modelProperty().get());
-        assertEquals("Hand", model.name());
-        var firstLine = model.span().file().lines().get(model.span().firstLine() - 1);
+        var model =
+                assertInstanceOf(
+                        StepCodeLocation.Available.class,
+                        trace.codeViewModel().modelCodeLocationProperty().get());
+        assertEquals("Hand", model.actionOrMethodName());
+        var firstLine = model.sourceSpan().file().lines().get(model.sourceSpan().firstLine() - 1);
         assertEquals("/// A runner passes the token on.", firstLine.strip());
-        assertInstanceOf(CodeSpot.Found.class, trace.code().generatedProperty().get());
-        trace.select(2);
+        assertInstanceOf(
+                StepCodeLocation.Available.class,
+                trace.codeViewModel().generatedCodeLocationProperty().get());
+        trace.selectState(2);
         assertTrue(
-                reason(trace.code().generatedProperty().get()).startsWith("Take has no generated"));
-        trace.select(4);
+                reason(trace.codeViewModel().generatedCodeLocationProperty().get())
+                        .startsWith("Take has no generated"));
+        trace.selectState(4);
         assertEquals(
                 "The network lost a packet; no model code runs.",
-                reason(trace.code().modelProperty().get()));
+                reason(trace.codeViewModel().modelCodeLocationProperty().get()));
     }
 
     @Test
@@ -113,12 +124,12 @@ class TraceViewModelTest {
                         },
                         executors.threads());
         failing.showTraces(traces());
-        failing.select(1);
+        failing.selectState(1);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertEquals(
                 "No code was generated: shared variables",
-                reason(failing.code().generatedProperty().get()));
+                reason(failing.codeViewModel().generatedCodeLocationProperty().get()));
     }
 
     @Test
@@ -126,30 +137,33 @@ class TraceViewModelTest {
         showTraces();
         executors.runBackgroundTasks();
         assertEquals(0, queryCount);
-        trace.whyNot().setVisible(true);
+        trace.disabledActions().setVisible(true);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertEquals(1, queryCount);
         assertEquals(
-                List.of(new WhyNotViewModel.Row("Hand", "runner0", "", "has no token")),
-                trace.whyNot().rows().get());
-        trace.whyNot().filterProperty().set("runner1");
-        assertEquals(List.of(), trace.whyNot().rows().get());
-        trace.whyNot().filterProperty().set("token hand");
-        assertEquals(1, trace.whyNot().rows().get().size());
+                List.of(
+                        new DisabledActionsViewModel.DisabledActionRow(
+                                "Hand", "runner0", "", "has no token")),
+                trace.disabledActions().visibleRows().get());
+        trace.disabledActions().filterTextProperty().set("runner1");
+        assertEquals(List.of(), trace.disabledActions().visibleRows().get());
+        trace.disabledActions().filterTextProperty().set("token hand");
+        assertEquals(1, trace.disabledActions().visibleRows().get().size());
     }
 
     @Test
     void disabledActionsAreRecomputedForEachSelectedState() {
         showTraces();
-        trace.whyNot().setVisible(true);
-        trace.select(1);
-        trace.select(2);
+        trace.disabledActions().setVisible(true);
+        trace.selectState(1);
+        trace.selectState(2);
         executors.runBackgroundTasks();
         executors.runFxTasks();
         assertEquals(3, queryCount);
         assertInstanceOf(
-                WhyNotViewModel.Status.Result.class, trace.whyNot().statusProperty().get());
+                DisabledActionsViewModel.EvaluationStatus.Evaluated.class,
+                trace.disabledActions().statusProperty().get());
     }
 
     @Test
@@ -157,7 +171,7 @@ class TraceViewModelTest {
         showTraces();
         assertEquals(
                 List.of("violates NeverTwice", "reaches Started"),
-                trace.choicesProperty().get().stream().map(DisplayedTrace::title).toList());
+                trace.availableTracesProperty().get().stream().map(DisplayedTrace::title).toList());
     }
 
     @Test
@@ -185,7 +199,7 @@ class TraceViewModelTest {
                    5  the network drops runner1→runner0 Pass[lap=2]
                         network: - runner1→runner0 Pass[lap=2]
                 """,
-                trace.text());
+                trace.traceAsText());
     }
 
     private void showTraces() {
@@ -196,7 +210,7 @@ class TraceViewModelTest {
         return DisplayedTrace.of(SUBJECT, Relays.report(Relays.violated()));
     }
 
-    private static String reason(CodeSpot spot) {
-        return spot instanceof CodeSpot.Unavailable(var reason) ? reason : spot.toString();
+    private static String reason(StepCodeLocation spot) {
+        return spot instanceof StepCodeLocation.Unavailable(var reason) ? reason : spot.toString();
     }
 }

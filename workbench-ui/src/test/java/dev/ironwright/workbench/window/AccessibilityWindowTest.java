@@ -40,7 +40,9 @@ class AccessibilityWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             for (var page : Page.values()) {
                 Fx.run(() -> window.model().pageProperty().set(page));
                 Fx.awaitPulses(4);

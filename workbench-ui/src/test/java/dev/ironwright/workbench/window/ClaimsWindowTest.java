@@ -10,7 +10,7 @@ import dev.ironwright.workbench.claims.InductionViewModel;
 import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.TabPane;
@@ -100,7 +100,9 @@ class ClaimsWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit:breaks-its-word");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertEquals(ClaimVerdict.VIOLATED, outcome(window, "Consistent"));
             assertEquals(ClaimVerdict.VIOLATED, outcome(window, "RefinesTransactionCommit"));
@@ -115,7 +117,9 @@ class ClaimsWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, file.toString());
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertEquals("Fill: is full", window.text(".banner-evidence"));
             window.screenshot("40-goal-missed");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
@@ -125,7 +129,7 @@ class ClaimsWindowTest {
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("41-claims-goal-missed-dark");
             window.click(".open-trace");
-            assertEquals(5, window.model().trace().stepsProperty().get().size());
+            assertEquals(5, window.model().trace().stepRowsProperty().get().size());
             window.screenshot("42-farthest-dark");
         }
     }
@@ -145,8 +149,10 @@ class ClaimsWindowTest {
             assertEquals(ClaimVerdict.VIOLATED, outcome(window, "EverybodyEats"));
             window.click(".open-trace");
             window.screenshot("35-lasso-trace");
-            var rows = window.model().trace().stepsProperty().get();
-            assertTrue(rows.stream().anyMatch(row -> row.detail().contains("↻")), rows::toString);
+            var rows = window.model().trace().stepRowsProperty().get();
+            assertTrue(
+                    rows.stream().anyMatch(row -> row.messageDetail().contains("↻")),
+                    rows::toString);
         }
     }
 
@@ -182,7 +188,7 @@ class ClaimsWindowTest {
             window.click("#decide-induction");
             var induction = window.model().claims().induction();
             window.await(
-                    induction.stateProperty(), InductionViewModel.State.Done.class::isInstance);
+                    induction.stateProperty(), InductionViewModel.State.Finished.class::isInstance);
             assertTrue(
                     Fx.call(() -> nonInductiveInvariants(induction.stateProperty().get()))
                             .contains("MutualExclusion"));
@@ -194,10 +200,10 @@ class ClaimsWindowTest {
             assertTrue(window.text(".banner-headline").endsWith("state after 1 step"));
             assertEquals(
                     "Arbitrary state",
-                    window.model().trace().stepsProperty().get().getFirst().title());
+                    window.model().trace().stepRowsProperty().get().getFirst().title());
             window.press(KeyCode.CONTROL, KeyCode.F5);
             assertTrue(window.notices().notices().toString().contains("may be unreachable"));
-            assertTrue(window.model().run().stateProperty().get() instanceof RunState.Idle);
+            assertTrue(window.model().searchRun().stateProperty().get() instanceof RunState.Idle);
         }
     }
 
@@ -217,7 +223,7 @@ class ClaimsWindowTest {
             window.click("#infer-lemmas");
             var inference = window.model().claims().inference();
             window.await(
-                    inference.stateProperty(), InferenceViewModel.State.Done.class::isInstance);
+                    inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
             var lemmas = Fx.call(inference::lemmas);
             assertTrue(lemmas.size() > 1);
             assertTrue(window.text(".lemma .why-code").contains(lemmas.getFirst().name()));
@@ -225,7 +231,7 @@ class ClaimsWindowTest {
             window.click(".lemma .open-trace");
             assertEquals(
                     "Arbitrary state",
-                    window.model().trace().stepsProperty().get().getFirst().title());
+                    window.model().trace().stepRowsProperty().get().getFirst().title());
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             window.click("#insert-lemmas");
             window.await(
@@ -236,15 +242,15 @@ class ClaimsWindowTest {
     }
 
     private static Set<String> nonInductiveInvariants(InductionViewModel.State state) {
-        return state instanceof InductionViewModel.State.Done(var _, var report)
-                ? report.broken()
+        return state instanceof InductionViewModel.State.Finished(var _, var report)
+                ? report.brokenClaimNames()
                 : Set.of();
     }
 
     private static void selectClaim(OpenWindow window, String claim) {
         window.clickLine(".claims-table", claim);
         window.await(
-                window.model().claims().selectedProperty(),
+                window.model().claims().selectedClaimProperty(),
                 selected -> selected.filter(claim::equals).isPresent());
         awaitExplanation(window);
     }
@@ -258,7 +264,9 @@ class ClaimsWindowTest {
 
     private static void open(OpenWindow window, String spec) {
         Fx.run(() -> window.model().open(spec));
-        window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+        window.await(
+                window.model().source().compilationStateProperty(),
+                CompilationState.Ready.class::isInstance);
     }
 
     private static void awaitCheck(OpenWindow window) {
@@ -275,7 +283,7 @@ class ClaimsWindowTest {
                 .findFirst()
                 .orElseThrow()
                 .finding()
-                .outcome();
+                .verdict();
     }
 
     private static List<ClaimRow> rows(OpenWindow window) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.cluster.ClusterViewModel.Phase;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
-import dev.ironwright.workbench.services.ServerCluster.Server;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
+import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.StepRow;
 
@@ -38,19 +38,21 @@ class ClusterWindowTest {
             window.await(
                     cluster.serversProperty(),
                     servers ->
-                            servers.size() == 3 && servers.stream().allMatch(Server::responsive));
+                            servers.size() == 3
+                                    && servers.stream().allMatch(ServerStatus::isResponsive));
             window.click("#ask");
             window.await(
-                    cluster.responsesProperty(),
+                    cluster.responseLogProperty(),
                     lines -> lines.stream().anyMatch(line -> line.startsWith("increment → 1 ")));
-            var steps = cluster.steps();
-            window.await(steps.path().stepsProperty(), ClusterWindowTest::answersARequest);
+            var steps = cluster.stepsViewModel();
+            window.await(
+                    steps.traceViewModel().stepRowsProperty(), ClusterWindowTest::answersARequest);
             window.screenshot("81-cluster");
             window.click("#toggle-replica2");
             window.await(cluster.serversProperty(), servers -> !running(servers, "replica2"));
             window.click("#ask");
             window.await(
-                    cluster.responsesProperty(),
+                    cluster.responseLogProperty(),
                     lines -> lines.stream().anyMatch(line -> line.startsWith("increment → 2 ")));
             exploreFromSelectedStep(window);
             Fx.run(() -> window.appearance().toggleTheme());
@@ -72,53 +74,60 @@ class ClusterWindowTest {
             window.click("#page-cluster");
             window.chooseFolder(logs);
             window.click("#follow-logs");
-            var steps = window.model().cluster().steps();
+            var steps = window.model().cluster().stepsViewModel();
             window.await(steps.counterexampleProperty(), Optional::isPresent);
-            window.await(steps.path().stepsProperty(), rows -> rows.size() == 11);
+            window.await(steps.traceViewModel().stepRowsProperty(), rows -> rows.size() == 11);
             window.screenshot("85-cluster-differs-dark", 2560, 1440);
             window.click("#open-difference");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             var trace = window.model().trace();
-            assertEquals(10, trace.selectedProperty().get());
-            assertTrue(trace.stepsProperty().get().getLast().title().startsWith("Accept"));
+            assertEquals(10, trace.selectedStateIndexProperty().get());
+            assertTrue(trace.stepRowsProperty().get().getLast().title().startsWith("Accept"));
             window.screenshot("86-cluster-difference-dark");
         }
     }
 
     private static boolean answersARequest(List<StepRow> rows) {
-        return rows.stream().anyMatch(row -> row.detail().contains("MessageReply"));
+        return rows.stream().anyMatch(row -> row.messageDetail().contains("MessageReply"));
     }
 
     /// Clicks a step to freeze the diagram, hides its action, and explores from the selected
     /// step.
     private static void exploreFromSelectedStep(OpenWindow window) {
-        var steps = window.model().cluster().steps();
+        var steps = window.model().cluster().stepsViewModel();
         window.click("#cluster-sequence");
-        window.await(steps.liveProperty(), live -> !live);
+        window.await(steps.liveUpdatesProperty(), live -> !live);
         var hiddenStep =
-                steps.path().stepsProperty().get().get(steps.path().selectedProperty().get());
+                steps.traceViewModel()
+                        .stepRowsProperty()
+                        .get()
+                        .get(steps.traceViewModel().selectedStateIndexProperty().get());
         var action = hiddenStep.title().split("\\(", 2)[0];
         window.click("#hide-action");
         window.await(
-                steps.path().stepsProperty(),
+                steps.traceViewModel().stepRowsProperty(),
                 rows -> rows.stream().noneMatch(row -> row.title().startsWith(action)));
-        var chosen = steps.path().stepsProperty().get().get(steps.path().selectedProperty().get());
+        var chosen =
+                steps.traceViewModel()
+                        .stepRowsProperty()
+                        .get()
+                        .get(steps.traceViewModel().selectedStateIndexProperty().get());
         window.screenshot("83-cluster-moment");
         window.click("#explore-moment");
         window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         var explore = window.model().explore();
         window.await(
-                explore.path().stepsProperty(),
+                explore.traceViewModel().stepRowsProperty(),
                 rows -> !rows.isEmpty() && rows.getLast().title().equals(chosen.title()));
-        window.await(explore.choices().statusProperty(), LoadStatus.ALL::equals);
-        assertEquals("", explore.problemProperty().get());
+        window.await(explore.actionList().loadStatusProperty(), LoadStatus.ALL::equals);
+        assertEquals("", explore.errorMessageProperty().get());
         window.screenshot("84-cluster-explored");
         window.click("#page-cluster");
         window.click("#live");
-        window.await(steps.liveProperty(), live -> live);
+        window.await(steps.liveUpdatesProperty(), live -> live);
     }
 
-    private static boolean running(List<Server> servers, String name) {
-        return servers.stream().anyMatch(it -> it.name().equals(name) && it.running());
+    private static boolean running(List<ServerStatus> servers, String name) {
+        return servers.stream().anyMatch(it -> it.name().equals(name) && it.isRunning());
     }
 }

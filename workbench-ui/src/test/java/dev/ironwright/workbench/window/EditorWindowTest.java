@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Labeled;
@@ -42,7 +42,9 @@ class EditorWindowTest {
             assertErrorMarkersFollowEdits(window);
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.press(KeyCode.F5); // The model is still compiling.
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
         }
     }
 
@@ -133,7 +135,9 @@ class EditorWindowTest {
     private static void assertErrorMarkersFollowEdits(OpenWindow window) {
         paste(window, "RIGHT\n", "RIGHT; wrong\n");
         window.press(KeyCode.CONTROL, KeyCode.S);
-        window.await(window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
+        window.await(
+                window.model().source().compilationStateProperty(),
+                CompilationState.LoadFailed.class::isInstance);
         window.until("the mark", () -> !errorMarkedText(window).isEmpty());
         var marks = Fx.call(() -> errorMarkedText(window));
         moveCaret(window, "Protocol<Relay.Bounds> {", "");

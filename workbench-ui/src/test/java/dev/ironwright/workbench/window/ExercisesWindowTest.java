@@ -51,17 +51,17 @@ class ExercisesWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             ExploreWindowTest.explore(window, "lock");
             window.chooseScenario(file);
-            Fx.run(() -> window.model().explore().scenario().open(file));
+            Fx.run(() -> window.model().explore().scenario().openScenario(file));
             window.until("the question", () -> window.shows("#answer"));
             settle(window);
-            assertEquals(1, tree(window).path().size());
+            assertEquals(1, tree(window).activePath().size());
             assertFalse(window.shows(".choice-list"));
             assertFalse(window.shows("#ways"));
             assertEquals("2   proposer0: StartBallot", window.text(".question-step"));
             window.screenshot("90-question");
 
             answer(window, "2", "2 is incorrect.");
-            assertEquals(1, tree(window).path().size());
+            assertEquals(1, tree(window).activePath().size());
             answer(window, "1", "Correct.");
             settle(window);
             assertEquals(2, current(window).depth());
@@ -73,7 +73,7 @@ class ExercisesWindowTest {
             window.chooseScenario(savedFile);
             window.click("#save-scenario");
             var scenario = window.model().explore().scenario();
-            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
+            window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             assertEquals(
                     QUIZ.replaceFirst("promised\n", "promised == 1\n"),
                     Files.readString(savedFile));
@@ -107,14 +107,15 @@ class ExercisesWindowTest {
             }
             window.open(jar.toString());
             Fx.run(() -> window.model().setBugHunt(true));
-            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            window.until(
+                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
             settle(window);
             assertFalse(window.shows("#ways"));
             assertFalse(window.shows("#search-from-here"));
-            assertFalse(window.model().runnable().get());
+            assertFalse(window.model().canRun().get());
             window.press(KeyCode.F5);
             window.press(KeyCode.CONTROL, KeyCode.F5);
-            assertFalse(window.model().run().running().get());
+            assertFalse(window.model().searchRun().isRunning().get());
             window.clickLine(".choice-list", "Grant");
             settle(window);
             window.clickLine(".choice-list", "Accept");
@@ -124,12 +125,12 @@ class ExercisesWindowTest {
             window.chooseScenario(file);
             window.click("#save-scenario");
             var scenario = window.model().explore().scenario();
-            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
+            window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             var saved = Files.readString(file);
             assertTrue(saved.contains("\ncheck: violates MutualExclusion\n"), saved);
             Fx.run(() -> window.model().setBugHunt(false));
             window.until("the search", () -> window.shows("#ways"));
-            assertTrue(window.model().runnable().get());
+            assertTrue(window.model().canRun().get());
         }
     }
 }

@@ -7,13 +7,13 @@ import com.google.common.collect.Iterables;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ShortestPathViewModel;
-import dev.ironwright.workbench.explore.hosts.Choice;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
+import dev.ironwright.workbench.explore.hosts.ActionListRow;
+import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.services.Exploration.Target;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.Node;
@@ -42,7 +42,8 @@ class ExploreWindowTest {
             window.screenshot("20-explore");
             takeFourSteps(window);
             assertEquals(4, current(window).depth());
-            assertEquals(5, window.model().explore().path().stepsProperty().get().size());
+            assertEquals(
+                    5, window.model().explore().traceViewModel().stepRowsProperty().get().size());
             window.press(KeyCode.ALT, KeyCode.LEFT);
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
@@ -55,7 +56,7 @@ class ExploreWindowTest {
             settle(window);
             window.clickLine(".choice-list", "StartBallot");
             settle(window);
-            assertEquals(6, tree(window).count(), "the first branch is kept");
+            assertEquals(6, tree(window).nodeCount(), "the first branch is kept");
             window.clickLine(".visit-tree", "HearPromise");
             settle(window);
             assertEquals(4, current(window).depth());
@@ -82,7 +83,9 @@ class ExploreWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
             takeFourSteps(window);
-            var goal = Fx.call(() -> window.model().explore().shortestPath().targets().getFirst());
+            var goal =
+                    Fx.call(() ->
+                            window.model().explore().shortestPath().searchTargets().getFirst());
             findShortestPath(window, goal);
             window.until("the goal", () -> reachesGoal(window));
             window.screenshot("23-shortest-way");
@@ -96,9 +99,9 @@ class ExploreWindowTest {
             window.chooseScenario(file);
             window.click("#save-scenario");
             var scenario = window.model().explore().scenario();
-            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
+            window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             assertTrue(Files.readString(file).contains("note: chosen"), Files.readString(file));
-            Fx.run(() -> scenario.open(file));
+            Fx.run(() -> scenario.openScenario(file));
             window.until("the beginning of the scenario", () -> current(window).depth() == 0);
             settle(window);
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
@@ -115,11 +118,12 @@ class ExploreWindowTest {
                 settle(window);
                 assertEquals(i, current(window).depth());
             }
-            var choices = window.model().explore().choices();
-            var lines = Fx.call(() -> choices.lines().get());
-            int firstDisabled = Iterables.indexOf(lines, Choice.DisabledAction.class::isInstance);
+            var choices = window.model().explore().actionList();
+            var lines = Fx.call(() -> choices.visibleRows().get());
+            int firstDisabled =
+                    Iterables.indexOf(lines, ActionListRow.DisabledAction.class::isInstance);
             var later = lines.subList(firstDisabled, lines.size());
-            assertTrue(later.stream().noneMatch(Choice.Step.class::isInstance));
+            assertTrue(later.stream().noneMatch(ActionListRow.StepEntry.class::isInstance));
             Fx.run(() -> window.tab(1));
             window.screenshot("74-random-steps");
             int visibleCount = Fx.call(() -> choices.visiblePackets().get().size());
@@ -134,8 +138,8 @@ class ExploreWindowTest {
             window.screenshot("75-filtered-ways");
             window.press(KeyCode.ENTER);
             window.await(
-                    window.model().explore().shortestPath().stateProperty(),
-                    ShortestPathViewModel.State.Finished.class::isInstance);
+                    window.model().explore().shortestPath().searchStatusProperty(),
+                    ShortestPathViewModel.SearchStatus.Finished.class::isInstance);
         }
     }
 
@@ -153,29 +157,36 @@ class ExploreWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             Fx.run(() -> {
                 var text =
-                        window.model().source().fileProperty().get().orElseThrow().textProperty();
+                        window.model()
+                                .source()
+                                .displayedFileProperty()
+                                .get()
+                                .orElseThrow()
+                                .textProperty();
                 text.set(
                         text.get().replace("return to(new Host(true))", "return skip(\"is shy\")"));
             });
             window.press(KeyCode.CONTROL, KeyCode.S);
-            window.await(window.model().source().dirtyProperty(), dirty -> !dirty);
+            window.await(window.model().source().hasUnsavedChangesProperty(), dirty -> !dirty);
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
             window.click("#explore-replay");
-            window.until("the new version", () -> !current(window).droppedBranches().isEmpty());
+            window.until(
+                    "the new version", () -> !current(window).droppedBranchMessages().isEmpty());
             settle(window);
             assertEquals(1, current(window).depth());
             assertEquals(
                     List.of("host1 Take is no longer possible: is shy"),
-                    current(window).droppedBranches());
+                    current(window).droppedBranchMessages());
             window.screenshot("76-survived-an-edit");
 
             var saved = folder.resolve("mine.scenario");
             window.chooseScenario(saved);
             window.click("#save-scenario");
             window.await(
-                    window.model().explore().scenario().messageProperty(),
+                    window.model().explore().scenario().statusMessageProperty(),
                     it -> it.startsWith("Saved"));
             assertTrue(Files.readString(saved).contains("\nmodel: Ticket.java\n"));
         }
@@ -187,16 +198,19 @@ class ExploreWindowTest {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "paxos:forgets-vote");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             window.press(KeyCode.UP);
             window.click("#explore-from-here");
-            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            window.until(
+                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
             settle(window);
-            int depth = window.model().trace().selectedProperty().get();
+            int depth = window.model().trace().selectedStateIndexProperty().get();
             assertEquals(depth, current(window).depth());
             window.screenshot("26-from-a-trace-dark");
-            findShortestPath(window, new Target.AnyViolation());
+            findShortestPath(window, new SearchTarget.AnyViolation());
             window.until("the claim", () -> violatesClaim(window));
             window.screenshot("27-broken-claim-dark");
             Fx.run(() -> window.appearance().toggleTheme());
@@ -212,7 +226,7 @@ class ExploreWindowTest {
             openScenario(window, "paxos/duelling-proposers");
             window.screenshot("29-scenario");
             assertEquals(List.of("proposer0 starts ballot 1."), current(window).notes());
-            assertEquals(19, tree(window).path().size());
+            assertEquals(19, tree(window).activePath().size());
 
             for (int depth = 1; depth <= 5; depth++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
@@ -236,7 +250,7 @@ class ExploreWindowTest {
             openScenario(window, "iron-rsl/view-suspected");
             Fx.run(() -> {
                 var explore = window.model().explore();
-                explore.moveTo(explore.tree().orElseThrow().path().getLast());
+                explore.moveTo(explore.explorationTree().orElseThrow().activePath().getLast());
             });
             settle(window);
             assertEquals(
@@ -255,7 +269,9 @@ class ExploreWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit:commits-early");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             var displayed = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertTrue(displayed.specificationRun().isPresent(), displayed::title);
@@ -274,7 +290,7 @@ class ExploreWindowTest {
     static void explore(OpenWindow window, String spec) {
         open(window, spec);
         window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-        window.until("the explorer", () -> window.model().explore().tree().isPresent());
+        window.until("the explorer", () -> window.model().explore().explorationTree().isPresent());
         settle(window);
         assertEquals(Page.EXPLORE, window.model().pageProperty().get());
     }
@@ -287,10 +303,14 @@ class ExploreWindowTest {
                         .findFirst()
                         .orElseThrow();
         var before = Fx.call(() -> tree(window));
-        Fx.run(() -> window.model().explore().scenario().open(bundled.name(), bundled.text()));
+        Fx.run(() ->
+                window.model()
+                        .explore()
+                        .scenario()
+                        .openScenario(bundled.name(), bundled.sourceText()));
         window.until("the scenario", () -> tree(window) != before);
         settle(window);
-        assertEquals("", window.model().explore().scenario().messageProperty().get());
+        assertEquals("", window.model().explore().scenario().statusMessageProperty().get());
     }
 
     static void takeFourSteps(OpenWindow window) {
@@ -303,21 +323,24 @@ class ExploreWindowTest {
             window.clickLine(".choice-list", action);
             settle(window);
         }
-        Fx.run(() -> window.model().explore().choices().filterProperty().set(""));
+        Fx.run(() -> window.model().explore().actionList().filterTextProperty().set(""));
         window.click("#disabled-too");
     }
 
-    private static void findShortestPath(OpenWindow window, Target target) {
+    private static void findShortestPath(OpenWindow window, SearchTarget target) {
         var shortestPath = window.model().explore().shortestPath();
-        Fx.run(() -> shortestPath.search(target));
+        Fx.run(() -> shortestPath.startSearch(target));
         window.await(
-                shortestPath.stateProperty(),
-                ShortestPathViewModel.State.Finished.class::isInstance);
+                shortestPath.searchStatusProperty(),
+                ShortestPathViewModel.SearchStatus.Finished.class::isInstance);
         settle(window);
     }
 
     private static boolean reachesGoal(OpenWindow window) {
-        return current(window).claimResults().filter(it -> !it.goals().isEmpty()).isPresent();
+        return current(window)
+                .claimResults()
+                .filter(it -> !it.reachedGoals().isEmpty())
+                .isPresent();
     }
 
     private static boolean violatesClaim(OpenWindow window) {
@@ -325,35 +348,38 @@ class ExploreWindowTest {
     }
 
     static ExplorationTree tree(OpenWindow window) {
-        return window.model().explore().tree().orElseThrow();
+        return window.model().explore().explorationTree().orElseThrow();
     }
 
     static ExplorationNode current(OpenWindow window) {
-        return tree(window).current();
+        return tree(window).currentNode();
     }
 
     /// Waits until the current state's actions, diagram and claim results are displayed.
     static void settle(OpenWindow window) {
         var explore = window.model().explore();
-        window.await(explore.choices().statusProperty(), LoadStatus.ALL::equals);
+        window.await(explore.actionList().loadStatusProperty(), LoadStatus.ALL::equals);
         window.until(
                 "the path",
                 () -> {
-                    var tree = explore.tree().orElseThrow();
+                    var tree = explore.explorationTree().orElseThrow();
                     int visibleCount =
-                            explore.presentingProperty().get()
-                                    ? tree.current().depth() + 1
-                                    : tree.path().size();
-                    return explore.path().stepsProperty().get().size() == visibleCount
-                            && !explore.playback().runningProperty().get()
-                            && explore.choices().statusProperty().get() == LoadStatus.ALL
-                            && explore.path().selectedProperty().get() == tree.current().depth()
-                            && tree.current().claimResults().isPresent();
+                            explore.presentationModeProperty().get()
+                                    ? tree.currentNode().depth() + 1
+                                    : tree.activePath().size();
+                    return explore.traceViewModel().stepRowsProperty().get().size() == visibleCount
+                            && !explore.playback().schedulerRunningProperty().get()
+                            && explore.actionList().loadStatusProperty().get() == LoadStatus.ALL
+                            && explore.traceViewModel().selectedStateIndexProperty().get()
+                                    == tree.currentNode().depth()
+                            && tree.currentNode().claimResults().isPresent();
                 });
     }
 
     private static void open(OpenWindow window, String spec) {
         Fx.run(() -> window.model().open(spec));
-        window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+        window.await(
+                window.model().source().compilationStateProperty(),
+                CompilationState.Ready.class::isInstance);
     }
 }

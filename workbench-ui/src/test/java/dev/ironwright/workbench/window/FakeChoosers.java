@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.window;
 
 import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.workbench.services.Choosers;
+import dev.ironwright.workbench.services.FileChoosers;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 
 /// A fake for file dialogs that returns paths preset by the test.
-final class FakeChoosers implements Choosers {
+final class FakeChoosers implements FileChoosers {
 
     final Queue<Path> files = new ArrayDeque<>();
     Optional<Path> scenario = Optional.empty();
@@ -18,47 +18,47 @@ final class FakeChoosers implements Choosers {
     String manual = "";
 
     @Override
-    public Optional<Path> file() {
+    public Optional<Path> chooseFileToOpen() {
         return Optional.ofNullable(files.poll());
     }
 
     @Override
-    public Optional<Path> folder(String title) {
+    public Optional<Path> chooseExistingFolder(String title) {
         return folder;
     }
 
     @Override
-    public Optional<Path> outputFolder() {
+    public Optional<Path> chooseOutputFolder() {
         return folder;
     }
 
     @Override
-    public Optional<Path> saveAs(String suggestion) {
+    public Optional<Path> chooseModelSaveFile(String suggestion) {
         return Optional.ofNullable(files.poll());
     }
 
     @Override
-    public Optional<Path> saveFolder(String title, String suggestion) {
+    public Optional<Path> chooseNewFolder(String title, String suggestion) {
         return Optional.ofNullable(files.poll());
     }
 
     @Override
-    public Optional<Path> scenario() {
+    public Optional<Path> chooseScenario() {
         return scenario;
     }
 
     @Override
-    public Optional<Path> saveScenario(String suggestion) {
+    public Optional<Path> chooseScenarioSaveFile(String suggestion) {
         return scenario;
     }
 
     @Override
-    public Optional<Path> saveTrace(String suggestion) {
+    public Optional<Path> chooseTraceSaveFile(String suggestion) {
         return Optional.ofNullable(files.poll());
     }
 
     @Override
-    public Optional<Path> saveDrawing(String suggestion, FileFormats<?> formats) {
+    public Optional<Path> chooseDrawingSaveFile(String suggestion, FileFormats<?> formats) {
         return Optional.ofNullable(files.poll());
     }
 

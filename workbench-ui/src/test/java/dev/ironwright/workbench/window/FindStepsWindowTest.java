@@ -21,7 +21,9 @@ class FindStepsWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos:forgets-what-it-learned");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             window.press(KeyCode.CONTROL, KeyCode.G);
             window.awaitFocus("#find-steps");
@@ -41,7 +43,9 @@ class FindStepsWindowTest {
             assertEquals(19, lines(window));
             assertEquals(2, step(window));
 
-            Fx.run(window.model().trace()::first); // Its first field is visible without scrolling.
+            Fx.run(
+                    window.model().trace()
+                            ::selectFirstState); // Its first field is visible without scrolling.
             window.click(".field-free");
             window.until("a value at each step", () -> window.all(".step-pinned").size() > 1);
             window.screenshot("80-pinned-field");
@@ -55,7 +59,7 @@ class FindStepsWindowTest {
     }
 
     private static int step(OpenWindow window) {
-        return Fx.call(() -> window.model().trace().selectedProperty().get());
+        return Fx.call(() -> window.model().trace().selectedStateIndexProperty().get());
     }
 
     private static int lines(OpenWindow window) {

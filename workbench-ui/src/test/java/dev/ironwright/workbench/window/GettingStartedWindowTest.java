@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.detail.CodeSpot;
+import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 
 import javafx.scene.input.KeyCode;
 
@@ -33,13 +33,13 @@ class GettingStartedWindowTest {
                 "The tickets have numbers.\nexpect: holds\n\n" + codeBlock("diff"));
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             assertEquals("violated", run(window, file.toString()));
-            assertEquals(6, window.model().trace().stepsProperty().get().size());
+            assertEquals(6, window.model().trace().stepRowsProperty().get().size());
             window.await(
-                    window.model().trace().code().modelProperty(),
-                    CodeSpot.Found.class::isInstance);
+                    window.model().trace().codeViewModel().modelCodeLocationProperty(),
+                    StepCodeLocation.Available.class::isInstance);
             window.await(
-                    window.model().trace().code().generatedProperty(),
-                    CodeSpot.Found.class::isInstance);
+                    window.model().trace().codeViewModel().generatedCodeLocationProperty(),
+                    StepCodeLocation.Available.class::isInstance);
             window.until("both codes", () -> window.all(".code-spot .code-box").size() == 2);
             WindowTest.awaitGeneratedCode(window);
             window.screenshot("first-counterexample");
@@ -53,7 +53,7 @@ class GettingStartedWindowTest {
         window.press(KeyCode.F5);
         var state =
                 window.await(
-                        window.model().run().stateProperty(),
+                        window.model().searchRun().stateProperty(),
                         current ->
                                 current instanceof RunState.Finished(var subject, _, _)
                                         && subject.modelNameOrPath().equals(spec));

@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.model.BoundsType;
-import dev.ironwright.workbench.explore.hosts.Choice;
+import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.detail.CodeSpot;
+import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 import dev.ironwright.workbench.trace.model.StateCard;
 
 import javafx.scene.control.ContextMenu;
@@ -87,9 +87,9 @@ class HostViewWindowTest {
             window.until("the stopped host", () -> window.shows(".host-status"));
             settle(window);
             assertTrue(
-                    Fx.call(() -> window.model().explore().choices().lines().get())
+                    Fx.call(() -> window.model().explore().actionList().visibleRows().get())
                             .contains(
-                                    new Choice.DisabledAction(
+                                    new ActionListRow.DisabledAction(
                                             "server0", "StartElection", "", "server0 is stopped")));
         }
     }
@@ -153,14 +153,16 @@ class HostViewWindowTest {
             click(window, "#host-server2 .host-stop");
             var inspection = window.model().explore().inspection();
             window.await(
-                    inspection.difference().cardsProperty(),
+                    inspection.differenceViewModel().stateCardsProperty(),
                     cards ->
                             cards.stream()
-                                    .map(StateCard::changed)
+                                    .map(StateCard::hasChanges)
                                     .toList()
                                     .equals(List.of(true, true, false)));
             window.click("#show-code");
-            window.await(inspection.code().generatedProperty(), CodeSpot.Found.class::isInstance);
+            window.await(
+                    inspection.codeViewModel().generatedCodeLocationProperty(),
+                    StepCodeLocation.Available.class::isInstance);
             WindowTest.awaitGeneratedCode(window);
             window.screenshot("hosts-difference-and-code");
 
@@ -170,12 +172,12 @@ class HostViewWindowTest {
             window.chooseScenario(file);
             window.press(KeyCode.CONTROL, KeyCode.S);
             var scenario = window.model().explore().scenario();
-            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
+            window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             var before = tree(window);
-            Fx.run(() -> scenario.open(file));
+            Fx.run(() -> scenario.openScenario(file));
             window.until("the saved tree", () -> tree(window) != before);
             settle(window);
-            assertEquals(3, tree(window).count());
+            assertEquals(3, tree(window).nodeCount());
             assertShows(window, "server2", "STOPPED");
             window.close("closes");
         }
@@ -195,9 +197,9 @@ class HostViewWindowTest {
                     Fx.call(() -> window.model().explore().searchFromHere(Plan.DEFAULT))
                             .orElseThrow();
             assertEquals("raft (outside its bounds)", search.name());
-            assertEquals(1_000_000, search.plan().maxStates());
+            assertEquals(1_000_000, search.searchPlan().maxStates());
             assertEquals(30, BoundsType.valuesOf(search.instance().bounds()).get("terms"));
-            assertEquals(4, search.prefix().orElseThrow().length());
+            assertEquals(4, search.prefixTrace().orElseThrow().length());
         }
     }
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -80,14 +80,14 @@ class KeptExplorationsWindowTest {
             settle(window);
             window.press(KeyCode.DELETE);
             settle(window);
-            assertEquals(1, tree(window).count());
+            assertEquals(1, tree(window).nodeCount());
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            assertEquals(5, tree(window).count());
+            assertEquals(5, tree(window).nodeCount());
             assertEquals(1, current(window).depth());
             window.press(KeyCode.CONTROL, KeyCode.Y);
             settle(window);
-            assertEquals(1, tree(window).count());
+            assertEquals(1, tree(window).nodeCount());
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
             var original = tree(window);
@@ -99,7 +99,7 @@ class KeptExplorationsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
             assertSame(original, tree(window));
-            assertEquals(5, original.count());
+            assertEquals(5, original.nodeCount());
         }
     }
 
@@ -123,7 +123,7 @@ class KeptExplorationsWindowTest {
             assertEquals("Another one\n", Files.readString(other));
             window.click("#save-scenario");
             window.click("#answer-2");
-            var message = window.model().explore().scenario().messageProperty();
+            var message = window.model().explore().scenario().statusMessageProperty();
             window.await(message, text -> text.startsWith("Saved"));
             window.close("closes");
         }
@@ -137,10 +137,12 @@ class KeptExplorationsWindowTest {
             window.clickLine(".library-tree", "die-hard");
             window.await(window.model().source().modelNameOrPathProperty(), "die-hard"::equals);
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
             window.open("lock");
             assertEquals(
-                    "./ironwright check lock --set hosts=4", window.model().form().command().get());
+                    "./ironwright check lock --set hosts=4",
+                    window.model().form().commandLine().get());
         }
     }
 }

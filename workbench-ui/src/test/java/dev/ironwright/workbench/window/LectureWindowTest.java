@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -30,7 +30,8 @@ class LectureWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             choose(window, "viewstamped", PROTOCOL, 1);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            window.until(
+                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
             ExploreWindowTest.openScenario(window, PROTOCOL + "/prepared-and-carried-over");
             for (int i = 0; i < 7; i++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
@@ -40,7 +41,7 @@ class LectureWindowTest {
                     current(window)
                             .claimResults()
                             .orElseThrow()
-                            .goals()
+                            .reachedGoals()
                             .contains("PreparedIsCarriedOver"));
             window.screenshot("80-lecture-new-view");
             var change = folder.resolve("view-change.svg");
@@ -76,11 +77,14 @@ class LectureWindowTest {
         }
         window.press(KeyCode.ENTER);
         window.await(window.model().source().modelNameOrPathProperty(), spec::equals);
-        window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+        window.await(
+                window.model().source().compilationStateProperty(),
+                CompilationState.Ready.class::isInstance);
     }
 
     private static void run(OpenWindow window) {
         window.press(KeyCode.F5);
-        window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+        window.await(
+                window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
     }
 }

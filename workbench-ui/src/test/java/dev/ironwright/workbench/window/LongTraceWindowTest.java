@@ -98,7 +98,8 @@ class LongTraceWindowTest {
         Files.writeString(folder.resolve("Beats.java"), BEATS.replace("20", "15"));
         window.press(KeyCode.F5);
         window.until(
-                "the new trace", () -> window.model().trace().stepsProperty().get().size() == 33);
+                "the new trace",
+                () -> window.model().trace().stepRowsProperty().get().size() == 33);
         window.click("#compare");
         window.press(KeyCode.DOWN);
         window.press(KeyCode.ENTER);
@@ -176,7 +177,8 @@ class LongTraceWindowTest {
         Files.writeString(file, BEATS);
         window.open(file.toString());
         window.press(KeyCode.F5);
-        window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+        window.await(
+                window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
         window.awaitFocus(".trace");
         assertTrue(window.model().trace().displayedTraceProperty().get().isPresent());
     }
@@ -194,6 +196,6 @@ class LongTraceWindowTest {
     }
 
     private static int step(OpenWindow window) {
-        return Fx.call(() -> window.model().trace().selectedProperty().get());
+        return Fx.call(() -> window.model().trace().selectedStateIndexProperty().get());
     }
 }

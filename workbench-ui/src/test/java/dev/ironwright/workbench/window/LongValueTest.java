@@ -2,11 +2,11 @@ package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Content;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel;
+import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 import dev.ironwright.workbench.trace.detail.StateView;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.StateCard;
 
 import javafx.scene.Scene;
@@ -26,11 +26,11 @@ class LongValueTest {
     @Test
     void unchangedListElementsAreCollapsedUntilExpanded() {
         Fx.start();
-        var fields = Field.compare(Optional.of(server(100)), server(101));
-        var path = new PathViewModel(_ -> {});
+        var fields = FieldDiff.compareStates(Optional.of(server(100)), server(101));
+        var path = new ControlledTraceViewModel(_ -> {});
         var cards = List.of(new StateCard("server0", 0, fields));
         Fx.run(() -> {
-            path.show(new Content(List.of(), Sequence.EMPTY, cards, List.of()), 0);
+            path.show(new TraceContent(List.of(), SequenceDiagram.EMPTY, cards, List.of()), 0);
             var view = new StateView(path);
             new Scene(view).getRoot().applyCss();
             var more = (Hyperlink) view.lookup(".field-more");

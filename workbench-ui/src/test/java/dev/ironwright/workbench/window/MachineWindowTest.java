@@ -29,7 +29,9 @@ class MachineWindowTest {
             window.setBound("terms", "1");
             window.setBound("entries", "1");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.click("#show-state-machine");
             window.until("three states", () -> boxes(window).size() == 3);
@@ -47,9 +49,9 @@ class MachineWindowTest {
             window.screenshot("71-state-machine-fields");
             window.press(KeyCode.ESCAPE);
             Fx.run(() -> window.appearance().toggleTheme());
-            Fx.run(() -> window.appearance().scale(1.75));
+            Fx.run(() -> window.appearance().setZoomFactor(1.75));
             window.screenshot("72-state-machine-dark-large");
-            Fx.run(() -> window.appearance().scale(1));
+            Fx.run(() -> window.appearance().setZoomFactor(1));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             window.clickTab("State machine");
             window.screenshot("73-state-machine-of-a-search");

@@ -85,7 +85,9 @@ class MenuBarWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             window.press(KeyCode.SHIFT, KeyCode.F11);
             assertFalse(Fx.call(() -> window.shows(".menu-bar")));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.sequence.SequenceView;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.scene.input.KeyCode;
 
@@ -29,9 +29,9 @@ class ModelChangeWindowTest {
             window.typeInto("#watch", "network.size()");
             window.press(KeyCode.ENTER);
             Fx.run(() -> {
-                diagram(window).hidden().add("host1");
-                trace.whyNot().filterProperty().set("grant");
-                trace.onlyChangesProperty().set(true);
+                diagram(window).hiddenHosts().add("host1");
+                trace.disabledActions().filterTextProperty().set("grant");
+                trace.showChangesOnlyProperty().set(true);
             });
             check(window);
             assertEquals(new Filters(1, Set.of("host1"), "grant", true), filters(window));
@@ -49,8 +49,8 @@ class ModelChangeWindowTest {
         window.awaitFocus(".trace");
     }
 
-    private static SequenceView diagram(OpenWindow window) {
-        return (SequenceView) window.node(".sequence");
+    private static SequenceDiagramView diagram(OpenWindow window) {
+        return (SequenceDiagramView) window.node(".sequence");
     }
 
     private static Filters filters(OpenWindow window) {
@@ -58,8 +58,8 @@ class ModelChangeWindowTest {
         return Fx.call(() ->
                 new Filters(
                         window.all(".watch-line").size(),
-                        Set.copyOf(diagram(window).hidden()),
-                        trace.whyNot().filterProperty().get(),
-                        trace.onlyChangesProperty().get()));
+                        Set.copyOf(diagram(window).hiddenHosts()),
+                        trace.disabledActions().filterTextProperty().get(),
+                        trace.showChangesOnlyProperty().get()));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -28,12 +28,13 @@ class NewProtocolWindowTest {
             window.click("#start-new");
             window.click("#answer-1");
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
             window.chooseFolder(folder);
             window.press(KeyCode.SHIFT, KeyCode.F9);
             var report =
                     window.await(
-                            window.model().analyses().generation().reportProperty(),
+                            window.model().analyses().codeGeneration().reportLinesProperty(),
                             it -> !it.isEmpty());
             assertTrue(
                     Files.exists(folder.resolve("my-protocol-generated/pom.xml")),
@@ -51,12 +52,13 @@ class NewProtocolWindowTest {
             window.screenshot("61-new-protocol-dark");
             window.click("#answer-2");
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
-            assertTrue(window.model().title().get().endsWith("CafeLock.java"));
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
+            assertTrue(window.model().modelTitle().get().endsWith("CafeLock.java"));
             window.press(KeyCode.F5);
             var end =
                     window.await(
-                            window.model().run().stateProperty(),
+                            window.model().searchRun().stateProperty(),
                             RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Holds.class, ((RunState.Finished) end).report().verdict());
         }

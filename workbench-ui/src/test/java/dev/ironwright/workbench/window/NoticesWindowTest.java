@@ -22,23 +22,23 @@ class NoticesWindowTest {
                     notices.reportError(new IllegalStateException("The disk is full. ".repeat(9))));
             // Hovering first stops the clock, so the next notice cannot expire on a slow machine.
             window.click(".notice-fault > .label");
-            window.await(notices.pausedProperty(), paused -> paused);
-            Fx.run(() -> notices.inform("Saved"));
+            window.await(notices.expiryPausedProperty(), paused -> paused);
+            Fx.run(() -> notices.showInformation("Saved"));
             window.click(".notice-information > .label");
             window.screenshot("notices");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("notices-dark");
             assertEquals(page, Fx.call(() -> Nodes.screenBounds(window.node(".start-page"))));
 
-            Fx.run(() -> notices.inform("Saved"));
-            window.await(notices.pausedProperty(), paused -> paused);
-            Fx.run(() -> notices.elapse(Duration.ofHours(1)));
+            Fx.run(() -> notices.showInformation("Saved"));
+            window.await(notices.expiryPausedProperty(), paused -> paused);
+            Fx.run(() -> notices.ageNotices(Duration.ofHours(1)));
             assertTrue(Fx.call(() -> window.shows(".notice-information")));
 
             window.click(".start-title");
-            window.await(notices.pausedProperty(), paused -> !paused);
+            window.await(notices.expiryPausedProperty(), paused -> !paused);
             // The window's own clock must supply the rest.
-            Fx.run(() -> notices.elapse(Duration.ofMillis(5500)));
+            Fx.run(() -> notices.ageNotices(Duration.ofMillis(5500)));
             window.until("the notice to expire", () -> !window.shows(".notice-information"));
             assertTrue(Fx.call(() -> window.shows(".notice-fault")));
         }

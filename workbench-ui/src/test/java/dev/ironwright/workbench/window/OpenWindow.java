@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.workbench.Workbench;
 import dev.ironwright.workbench.WorkbenchViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
-import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.Fonts;
 import dev.ironwright.workbench.theme.Theme;
@@ -62,7 +62,10 @@ final class OpenWindow implements AutoCloseable {
         Fx.start();
         appearance = Fx.call(() -> new Appearance(theme));
         var threads = new Threads(pool, Platform::runLater, notices::reportError);
-        model = Fx.call(() -> new WorkbenchViewModel(Services.real(), settings, threads, notices));
+        model =
+                Fx.call(() ->
+                        new WorkbenchViewModel(
+                                BackendServices.production(), settings, threads, notices));
         stage = Fx.call(() -> show(width, height));
         await(model.library().loadingProperty(), loading -> !loading);
         until("the focus of the window", stage::isFocused);
@@ -70,11 +73,11 @@ final class OpenWindow implements AutoCloseable {
     }
 
     private Stage show(double width, double height) {
-        Fonts.load();
+        Fonts.loadBundledFonts();
         var workbench = new Workbench(model, choosers, appearance);
         var newStage = new Stage();
         var scene = new Scene(workbench.root());
-        workbench.install(scene);
+        workbench.installOnScene(scene);
         workbench.confirmOnClose(newStage, () -> {});
         newStage.setScene(scene);
         newStage.setX(0);
@@ -116,17 +119,17 @@ final class OpenWindow implements AutoCloseable {
                         stage.isFocused() ? "the window" : "nowhere",
                         stage.getScene().getFocusOwner(),
                         model.pageProperty().get(),
-                        source.stateProperty().get().getClass().getSimpleName(),
-                        source.dirtyProperty().get(),
+                        source.compilationStateProperty().get().getClass().getSimpleName(),
+                        source.hasUnsavedChangesProperty().get(),
                         text().lines().findFirst().orElse(""),
-                        model.run().stateProperty().get().getClass().getSimpleName(),
+                        model.searchRun().stateProperty().get().getClass().getSimpleName(),
                         notices.notices());
     }
 
     /// The text in the editor, as it will be saved.
     String text() {
         return model.source()
-                .fileProperty()
+                .displayedFileProperty()
                 .get()
                 .map(file -> file.textProperty().get())
                 .orElse("");
@@ -135,7 +138,7 @@ final class OpenWindow implements AutoCloseable {
     /// Opens a protocol of the library, a variant or a file, and waits until it is compiled.
     void open(String spec) {
         Fx.run(() -> model.open(spec));
-        await(model.source().stateProperty(), ModelState.Ready.class::isInstance);
+        await(model.source().compilationStateProperty(), CompilationState.Ready.class::isInstance);
     }
 
     /// Puts a value into a field of the form.
@@ -213,7 +216,8 @@ final class OpenWindow implements AutoCloseable {
         Fx.awaitPulses(2);
     }
 
-    /// Drags the mouse from the left edge of one node to the right edge of another, which the selectors find.
+    /// Drags the mouse from the left edge of one node to the right edge of another, which the
+    /// selectors find.
     void drag(String from, String to) {
         awaitStableBounds(from);
         var robot = Fx.call(Robot::new);
@@ -386,7 +390,7 @@ final class OpenWindow implements AutoCloseable {
             stage.setScene(null);
             stage.setOnCloseRequest(null);
         });
-        Fx.run(() -> model.run().stop());
+        Fx.run(() -> model.searchRun().stopSearch());
         Fx.run(() -> model.cluster().close());
         pool.shutdownNow();
         styleWarnings.close();

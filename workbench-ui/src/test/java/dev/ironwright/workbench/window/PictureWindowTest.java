@@ -99,24 +99,25 @@ class PictureWindowTest {
                 }
                 window.until(protocol + " drawn", () -> texts(window).size() > 6);
                 window.screenshot("82-picture-" + protocol);
-                int steps = window.model().trace().stepsProperty().get().size();
+                int steps = window.model().trace().stepRowsProperty().get().size();
                 for (int i = 1; i < steps; i++) {
                     window.press(KeyCode.LEFT);
                     assertNoTextOverlaps(window);
                 }
                 window.press(KeyCode.END);
                 Fx.run(() -> window.appearance().toggleTheme());
-                Fx.run(() -> window.appearance().scale(1.75));
+                Fx.run(() -> window.appearance().setZoomFactor(1.75));
                 window.screenshot("83-picture-" + protocol + "-dark-large", 1920, 1080);
                 Fx.run(() -> window.appearance().toggleTheme());
-                Fx.run(() -> window.appearance().scale(1));
+                Fx.run(() -> window.appearance().setZoomFactor(1));
             }
         }
     }
 
     private static void runSearch(OpenWindow window) {
         window.press(KeyCode.F5);
-        window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+        window.await(
+                window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
         window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
     }
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -40,7 +40,7 @@ class PresentationWindowTest {
         var file = Path.of("..", "course", name + ".scenario");
         var lines = Scenario.parse(name, Files.readString(file)).lines();
         try (var window = new OpenWindow(Theme.LIGHT, width, height)) {
-            Fx.run(() -> window.appearance().scale(scale));
+            Fx.run(() -> window.appearance().setZoomFactor(scale));
             Fx.run(() -> window.model().open(file.toString()));
             window.until("the scenario", () -> window.shows(".host-card"));
             window.press(KeyCode.SHIFT, KeyCode.F11);
@@ -48,15 +48,15 @@ class PresentationWindowTest {
             var questions = window.model().explore().scenario().questions();
             var picture = "lesson-%s-%d-".formatted(name.substring(name.indexOf('/') + 1), width);
             int answered = 0;
-            while (questions.question().isPresent()
-                    || current(window) != tree(window).path().getLast()) {
+            while (questions.currentQuestion().isPresent()
+                    || current(window) != tree(window).activePath().getLast()) {
                 window.screenshot(picture + "%02d-%d".formatted(current(window).depth(), answered));
                 assertFalse(Fx.call(() -> window.shows(".visit-tree")));
                 if (Fx.call(() -> window.shows("#answer"))) {
-                    var question = questions.question();
-                    assertTrue(current(window).depth() < question.orElseThrow().position());
+                    var question = questions.currentQuestion();
+                    assertTrue(current(window).depth() < question.orElseThrow().stepCount());
                     window.click("#reveal-answer");
-                    window.until("the answer", () -> !questions.question().equals(question));
+                    window.until("the answer", () -> !questions.currentQuestion().equals(question));
                     answered++;
                 } else {
                     int depth = current(window).depth();
@@ -69,9 +69,11 @@ class PresentationWindowTest {
             assertEquals(
                     name.endsWith("failover"),
                     Fx.call(() -> window.shows("#host-replica0 .host-status")));
-            assertEquals(lines.stream().filter(Line.Ask.class::isInstance).count(), answered);
             assertEquals(
-                    lines.stream().filter(Line.Play.class::isInstance).count(),
+                    lines.stream().filter(ScenarioLine.QuestionLine.class::isInstance).count(),
+                    answered);
+            assertEquals(
+                    lines.stream().filter(ScenarioLine.StepLine.class::isInstance).count(),
                     current(window).depth());
         }
     }

@@ -23,7 +23,7 @@ class SamplingWindowTest {
             window.open("lock");
             window.press(KeyCode.F8);
             assertEquals(Page.SEARCH, window.model().pageProperty().get());
-            var size = window.model().analyses().estimation();
+            var size = window.model().analyses().sizeEstimation();
             window.until("the size", () -> reportText(size).contains("Fully explored: 11 states"));
             assertTrue(
                     reportText(size)
@@ -49,8 +49,8 @@ class SamplingWindowTest {
             Fx.run(() -> window.tab(1));
             window.screenshot("71-size-empty-dark");
             window.click("#estimate-size");
-            var size = window.model().analyses().estimation();
-            window.await(size.statusProperty(), text -> text.contains("states"));
+            var size = window.model().analyses().sizeEstimation();
+            window.await(size.progressMessageProperty(), text -> text.contains("states"));
             window.screenshot("71-size-working-dark");
             window.click("#cancel-sampling");
             window.until("what was found by then", () -> reportText(size).contains("states"));
@@ -86,6 +86,6 @@ class SamplingWindowTest {
     }
 
     private static String reportText(AnalysisViewModel model) {
-        return model.reportProperty().get().stream().map(ReportLine::text).toList().toString();
+        return model.reportLinesProperty().get().stream().map(ReportLine::text).toList().toString();
     }
 }

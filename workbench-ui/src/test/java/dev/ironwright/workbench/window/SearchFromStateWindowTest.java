@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.ChainPosition;
+import dev.ironwright.invariants.liveness.ProofChainPosition;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel.ChainState;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel.Status;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel.ChainState;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel.EvaluationStatus;
 
 import javafx.scene.input.KeyCode;
 
@@ -32,24 +32,27 @@ class SearchFromStateWindowTest {
             window.open("lock");
             window.setBound("fair", "true");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.awaitFocus(".trace");
             window.press(KeyCode.UP);
             Fx.run(() -> window.tab(3));
-            var chainStates = awaitChainStates(window, window.model().trace().chains());
+            var chainStates = awaitChainStates(window, window.model().trace().proofChains());
             window.screenshot("50-chains");
             assertTrue(
                     chainStates.stream().anyMatch(SearchFromStateWindowTest::isInLink),
                     chainStates::toString);
             window.press(KeyCode.HOME);
-            var before = awaitChainStates(window, window.model().trace().chains());
+            var before = awaitChainStates(window, window.model().trace().proofChains());
             assertFalse(before.equals(chainStates), before::toString);
 
             window.press(KeyCode.CONTROL, KeyCode.E);
-            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            window.until(
+                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
             Fx.run(() -> window.tab(3));
-            assertEquals(before, awaitChainStates(window, window.model().explore().chains()));
+            assertEquals(before, awaitChainStates(window, window.model().explore().proofChains()));
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("51-chains-explore-dark");
         }
@@ -60,7 +63,9 @@ class SearchFromStateWindowTest {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open("paxos:forgets-vote");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             for (int i = 0; i < 4; i++) {
                 window.press(KeyCode.UP);
@@ -71,12 +76,12 @@ class SearchFromStateWindowTest {
             window.click("#check-from-here");
             var found =
                     window.await(
-                            window.model().run().stateProperty(),
+                            window.model().searchRun().stateProperty(),
                             SearchFromStateWindowTest::isFinishedContinuation);
             assertInstanceOf(
                     Verdict.Violated.class, ((RunState.Finished) found).report().verdict());
             assertEquals(Page.TRACE, window.model().pageProperty().get());
-            assertEquals(9, window.model().trace().stepsProperty().get().size() - 1);
+            assertEquals(9, window.model().trace().stepRowsProperty().get().size() - 1);
             window.screenshot("53-searched-on-dark");
         }
     }
@@ -86,14 +91,22 @@ class SearchFromStateWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            window.until(
+                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
             window.clickLine(".choice-list", "Grant");
             window.until(
                     "the step",
-                    () -> window.model().explore().tree().orElseThrow().current().depth() == 1);
+                    () ->
+                            window.model()
+                                            .explore()
+                                            .explorationTree()
+                                            .orElseThrow()
+                                            .currentNode()
+                                            .depth()
+                                    == 1);
             window.click("#search-from-here");
             window.await(
-                    window.model().run().stateProperty(),
+                    window.model().searchRun().stateProperty(),
                     SearchFromStateWindowTest::isFinishedContinuation);
             window.screenshot("54-holds-from-here");
             assertTrue(
@@ -102,22 +115,24 @@ class SearchFromStateWindowTest {
             var rows = window.model().claims().rowsProperty().get();
             assertTrue(
                     rows.stream()
-                            .allMatch(row -> row.finding().outcome() == ClaimVerdict.NOT_CHECKED),
+                            .allMatch(row -> row.finding().verdict() == ClaimVerdict.NOT_CHECKED),
                     rows::toString);
         }
     }
 
     private static boolean isFinishedContinuation(RunState state) {
         return state instanceof RunState.Finished(var subject, _, _)
-                && subject.prefix().isPresent();
+                && subject.prefixTrace().isPresent();
     }
 
     private static boolean isInLink(ChainState chainState) {
-        return chainState.position() instanceof ChainPosition.InLink;
+        return chainState.position() instanceof ProofChainPosition.InLink;
     }
 
-    private static List<ChainState> awaitChainStates(OpenWindow window, ChainsViewModel chains) {
-        var status = window.await(chains.statusProperty(), Status.Result.class::isInstance);
-        return ((Status.Result) status).chains();
+    private static List<ChainState> awaitChainStates(
+            OpenWindow window, ProofChainsViewModel chains) {
+        var status =
+                window.await(chains.statusProperty(), EvaluationStatus.Evaluated.class::isInstance);
+        return ((EvaluationStatus.Evaluated) status).chainStates();
     }
 }

@@ -40,19 +40,20 @@ class SequenceWindowTest {
             window.open(model);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
             var explore = window.model().explore();
-            window.until("the explorer", () -> explore.tree().isPresent());
-            Fx.run(() -> explore.scenario().open(SAMPLES.resolve(name + ".scenario")));
-            var path = explore.path();
-            window.until("the steps", () -> path.stepsProperty().get().size() > 9);
-            Fx.run(() -> path.select(7));
-            window.await(path.selectedProperty(), step -> step.intValue() == 7);
+            window.until("the explorer", () -> explore.explorationTree().isPresent());
+            Fx.run(() -> explore.scenario().openScenario(SAMPLES.resolve(name + ".scenario")));
+            var path = explore.traceViewModel();
+            window.until("the steps", () -> path.stepRowsProperty().get().size() > 9);
+            Fx.run(() -> path.selectState(7));
+            window.await(path.selectedStateIndexProperty(), step -> step.intValue() == 7);
             window.screenshot("87-sequence-" + model);
-            Fx.run(() -> assertTextFits(SequenceLayout.fitting(CondensedSequence.of(path), 400)));
+            Fx.run(() ->
+                    assertTextFits(SequenceLayout.fittedToWidth(CondensedSequence.of(path), 400)));
 
             var page = export(window, folder.resolve("trace.html"));
             var notes =
                     Fx.call(() ->
-                            explore.tree().orElseThrow().path().stream()
+                            explore.explorationTree().orElseThrow().activePath().stream()
                                     .filter(it -> !it.notes().isEmpty())
                                     .count());
             assertTrue(notes > 1);
@@ -71,10 +72,11 @@ class SequenceWindowTest {
     /// Asserts that each label, drawn in the real font, fits the width that the layout
     /// estimated.
     private static void assertTextFits(SequenceLayout layout) {
-        for (var label : layout.bands().stream().flatMap(SequenceLayout.Band::labels).toList()) {
-            for (var run : label.runs()) {
+        for (var label :
+                layout.rowLayouts().stream().flatMap(SequenceLayout.RowLayout::labels).toList()) {
+            for (var run : label.textRuns()) {
                 var text = new Text(run.text());
-                text.setFont(Fonts.text(11));
+                text.setFont(Fonts.regularFont(11));
                 double right = run.x() + text.getLayoutBounds().getWidth();
                 assertTrue(right <= label.bounds().getMaxX() + 2, run::toString);
             }

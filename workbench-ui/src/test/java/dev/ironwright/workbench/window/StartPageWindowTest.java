@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.fixtures.Relays;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class StartPageWindowTest {
                 window.until(
                         "an exploration of " + spec,
                         () ->
-                                explore.subject()
+                                explore.configuredModel()
                                         .filter(it -> it.modelNameOrPath().equals(spec))
                                         .isPresent());
                 assertFalse(Fx.call(() -> window.shows(".library")));
@@ -52,7 +52,9 @@ class StartPageWindowTest {
             for (var spec : List.of("lock", "two-phase-commit", "paxos")) {
                 window.click("#example-" + spec);
                 var source = window.model().source();
-                window.await(source.stateProperty(), ModelState.Ready.class::isInstance);
+                window.await(
+                        source.compilationStateProperty(),
+                        CompilationState.Ready.class::isInstance);
                 assertEquals(spec, source.modelNameOrPathProperty().get());
                 assertEquals(Page.MODEL, window.model().pageProperty().get());
                 assertTrue(Fx.call(() -> window.shows(".library")));
@@ -69,8 +71,14 @@ class StartPageWindowTest {
             window.chooseFiles(file);
             window.click("#start-open");
             var source = window.model().source();
-            window.await(source.stateProperty(), ModelState.Ready.class::isInstance);
-            Fx.run(() -> source.fileProperty().get().orElseThrow().textProperty().set("edited"));
+            window.await(
+                    source.compilationStateProperty(), CompilationState.Ready.class::isInstance);
+            Fx.run(() ->
+                    source.displayedFileProperty()
+                            .get()
+                            .orElseThrow()
+                            .textProperty()
+                            .set("edited"));
             window.click("#page-start");
             window.click("#example-raft");
             window.click("#answer-cancel");

@@ -26,7 +26,7 @@ class SymbolicWindowTest {
             var finished =
                     (RunState.Finished)
                             window.await(
-                                    window.model().run().stateProperty(),
+                                    window.model().searchRun().stateProperty(),
                                     RunState.Finished.class::isInstance);
             window.screenshot("symbolic-search");
 
@@ -54,9 +54,9 @@ class SymbolicWindowTest {
             window.open("iron-rsl:full-view-change");
             window.await(order, Order.SYMBOLIC::equals);
             Fx.run(() -> order.set(Order.BREADTH_FIRST));
-            window.await(form.command(), it -> it.endsWith("--search breadth-first"));
+            window.await(form.commandLine(), it -> it.endsWith("--search breadth-first"));
             Fx.run(form::reset);
-            window.await(form.command(), it -> it.endsWith("--search symbolic"));
+            window.await(form.commandLine(), it -> it.endsWith("--search symbolic"));
 
             window.open("lock");
             assertEquals(Order.BREADTH_FIRST, window.await(order, it -> it != Order.SYMBOLIC));

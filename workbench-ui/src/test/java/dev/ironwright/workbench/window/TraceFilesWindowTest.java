@@ -30,7 +30,9 @@ class TraceFilesWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             window.chooseFiles(page, stored);
             window.press(KeyCode.CONTROL, KeyCode.T);
@@ -45,7 +47,7 @@ class TraceFilesWindowTest {
             }
             assertTrue(Files.readString(texts.getFirst()).startsWith("@startuml"));
             assertTrue(Files.readString(texts.getLast()).contains("sequenceDiagram"));
-            int steps = window.model().trace().stepsProperty().get().size();
+            int steps = window.model().trace().stepRowsProperty().get().size();
             assertTrue(Files.readString(page).contains("lock:never-stops"));
 
             Fx.run(() -> window.model().open("paxos"));
@@ -54,7 +56,7 @@ class TraceFilesWindowTest {
             Fx.run(() -> DroppedFile.on(window.node(".toolbar"), stored.toFile()));
             window.until(
                     "the trace",
-                    () -> window.model().trace().stepsProperty().get().size() == steps);
+                    () -> window.model().trace().stepRowsProperty().get().size() == steps);
             assertEquals(Page.TRACE, window.model().pageProperty().get());
             assertEquals(
                     "lock:never-stops", window.model().source().modelNameOrPathProperty().get());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.sampling.AnalysisViewModel;
@@ -35,7 +35,7 @@ class TrialsWindowTest {
             window.chooseFolder(folder);
             window.press(KeyCode.SHIFT, KeyCode.F9);
             assertTrue(
-                    awaitReport(window, window.model().analyses().generation())
+                    awaitReport(window, window.model().analyses().codeGeneration())
                             .contains("Violated: "));
             window.screenshot("78-implementation-violated");
         }
@@ -49,17 +49,21 @@ class TrialsWindowTest {
             window.open("lock");
             window.chooseFolder(folder);
             window.press(KeyCode.SHIFT, KeyCode.F9);
-            assertTrue(awaitReport(window, analyses.generation()).contains("agree with the model"));
+            assertTrue(
+                    awaitReport(window, analyses.codeGeneration())
+                            .contains("agree with the model"));
             assertTrue(Files.exists(folder.resolve("lock-generated").resolve("pom.xml")));
             window.screenshot("78-implementation");
 
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             Fx.run(() -> window.tab(4));
             window.click("#reduce");
-            assertTrue(awaitReport(window, analyses.reduction()).contains("Reduced"));
+            assertTrue(awaitReport(window, analyses.traceReduction()).contains("Reduced"));
             window.screenshot("79-atomic-steps");
         }
     }
@@ -68,21 +72,21 @@ class TrialsWindowTest {
     @Test
     void cancelledMutationRunListsTheMutantsTestedSoFar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {
-            var mutants = window.model().analyses().mutation();
-            var trials = window.model().analyses().trials();
+            var mutants = window.model().analyses().mutationTesting();
+            var trials = window.model().analyses().mutantResults();
             window.open("lock");
             window.press(KeyCode.SHIFT, KeyCode.F8);
             window.await(trials.sizeProperty(), size -> size.intValue() >= 2);
             window.click("#cancel-sampling");
             var report = awaitReport(window, mutants);
             assertTrue(report.contains("untested because the run was interrupted"), report);
-            assertEquals("", mutants.statusProperty().get());
+            assertEquals("", mutants.progressMessageProperty().get());
             var table = (TableView<?>) Fx.call(() -> window.node("#mutants"));
             assertEquals(Set.copyOf(trials), Set.copyOf(table.getItems()));
             assertTrue(table.getHeight() > 250, "the table has room for several rows");
 
             window.clickLine("#mutants", "killed");
-            var selected = (Trial) table.getSelectionModel().getSelectedItem();
+            var selected = (MutantTrial) table.getSelectionModel().getSelectedItem();
             var details = Fx.call(() -> window.node("#mutant-details"));
             assertTrue(Nodes.containsText(details, "killed by"));
             assertTrue(Nodes.containsText(details, String.join("\n", selected.mutant().diff())));
@@ -106,13 +110,13 @@ class TrialsWindowTest {
             window.open("two-phase-commit");
             window.press(KeyCode.SHIFT, KeyCode.F8);
             assertTrue(
-                    awaitReport(window, window.model().analyses().mutation())
+                    awaitReport(window, window.model().analyses().mutationTesting())
                             .startsWith("Score: "));
             var table = (TableView<?>) Fx.call(() -> window.node("#mutants"));
-            var first = (Trial) table.getItems().getFirst();
+            var first = (MutantTrial) table.getItems().getFirst();
             assertEquals(
-                    window.model().analyses().trials().stream()
-                            .filter(trial -> trial.fate().label().equals("survived"))
+                    window.model().analyses().mutantResults().stream()
+                            .filter(trial -> trial.outcome().label().equals("survived"))
                             .findFirst()
                             .orElseThrow(),
                     first);
@@ -122,7 +126,8 @@ class TrialsWindowTest {
     }
 
     private static String awaitReport(OpenWindow window, AnalysisViewModel model) {
-        List<ReportLine> lines = window.await(model.reportProperty(), report -> !report.isEmpty());
+        List<ReportLine> lines =
+                window.await(model.reportLinesProperty(), report -> !report.isEmpty());
         return lines.stream().map(ReportLine::text).collect(Collectors.joining("\n"));
     }
 }

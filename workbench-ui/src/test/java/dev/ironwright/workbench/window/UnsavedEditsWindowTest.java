@@ -8,7 +8,7 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.FileSettings;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -47,7 +47,8 @@ class UnsavedEditsWindowTest {
             window.until("the copy", () -> modelNameOrPath(window).equals(other.toString()));
             assertEquals("// mended by hand\n", Files.readString(existing));
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
         }
     }
 
@@ -56,14 +57,15 @@ class UnsavedEditsWindowTest {
     void copyOfAMultiFileModelIsSavedToANewFolder() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("iron-kv");
-            int count = window.model().source().filesProperty().get().size();
+            int count = window.model().source().openFilesProperty().get().size();
             var copy = folder.resolve("copy");
             window.chooseFiles(copy);
             window.click("#save-copy");
             window.until("the copy", () -> modelNameOrPath(window).equals(copy.toString()));
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
-            assertEquals(count, window.model().source().filesProperty().get().size());
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
+            assertEquals(count, window.model().source().openFilesProperty().get().size());
             assertTrue(window.model().source().saveLocationProperty().get().isPresent());
         }
     }
@@ -167,11 +169,11 @@ class UnsavedEditsWindowTest {
             window.open("two-phase-commit");
             window.setBound("resourceManagers", "9");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState::running);
+            window.await(window.model().searchRun().stateProperty(), RunState::isRunning);
             window.close("stays");
             window.screenshot("55-close-while-searching");
             window.click("#answer-cancel");
-            assertTrue(window.model().run().running().get());
+            assertTrue(window.model().searchRun().isRunning().get());
             window.close("stays");
             window.click("#answer-1");
             Fx.until("the end", () -> !window.isShown(), () -> "it is open");
@@ -240,7 +242,7 @@ class UnsavedEditsWindowTest {
     }
 
     private static boolean showsDialog(OpenWindow window) {
-        return window.model().questions().questionProperty().get().isPresent();
+        return window.model().questions().confirmationProperty().get().isPresent();
     }
 
     private static boolean hasConflict(OpenWindow window) {
@@ -248,7 +250,7 @@ class UnsavedEditsWindowTest {
     }
 
     private static boolean dirty(OpenWindow window) {
-        return window.model().source().dirtyProperty().get();
+        return window.model().source().hasUnsavedChangesProperty().get();
     }
 
     private static String modelNameOrPath(OpenWindow window) {

@@ -46,7 +46,7 @@ class WhyPanesWindowTest {
             var claimName = claim == null ? firstViolatedClaim(window) : claim;
             window.clickLine(".claims-table", claimName);
             window.await(
-                    window.model().claims().selectedProperty(),
+                    window.model().claims().selectedClaimProperty(),
                     selected -> selected.filter(claimName::equals).isPresent());
             window.press(KeyCode.F7);
             window.await(window.model().claims().isBusy(), working -> !working);
@@ -72,7 +72,9 @@ class WhyPanesWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("leader-lease:in-time");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertTrue(window.text(".banner-detail").contains("Assumed: only leases"));
             window.screenshot("60-assumed");
         }
@@ -86,7 +88,8 @@ class WhyPanesWindowTest {
             window.type("100");
             window.clickInto("#max-time");
             window.type("60x");
-            window.until("a problem", () -> !window.model().form().problem().get().isEmpty());
+            window.until(
+                    "a problem", () -> !window.model().form().validationError().get().isEmpty());
             window.screenshot("62-options-wrong");
             window.press(KeyCode.BACK_SPACE);
             window.type("s");
@@ -94,13 +97,15 @@ class WhyPanesWindowTest {
                 window.press(KeyCode.TAB);
             }
             window.press(KeyCode.SPACE);
-            var command = window.model().form().command().get();
+            var command = window.model().form().commandLine().get();
             assertTrue(command.contains("--max-states 100 --max-time 60s --exact"), command);
             window.screenshot("63-options");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("63-options-dark");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertTrue(window.text(".banner-headline").contains("--max-states 100"));
             window.screenshot("64-limited-dark");
         }
@@ -111,7 +116,7 @@ class WhyPanesWindowTest {
         window.await(window.model().claims().isBusy(), working -> !working);
         return Fx.call(() ->
                 window.model().claims().rowsProperty().get().stream()
-                        .filter(row -> row.finding().outcome() == ClaimVerdict.VIOLATED)
+                        .filter(row -> row.finding().verdict() == ClaimVerdict.VIOLATED)
                         .map(ClaimRow::name)
                         .findFirst()
                         .orElseThrow());
@@ -124,7 +129,7 @@ class WhyPanesWindowTest {
                         .findFirst()
                         .orElseThrow()
                         .finding()
-                        .outcome());
+                        .verdict());
     }
 
     private static String explanationText(OpenWindow window) {

@@ -9,10 +9,10 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.library.LibraryItem;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.detail.CodeSpot;
-import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
+import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
+import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
@@ -52,20 +52,26 @@ class WindowTest {
             }
             window.press(KeyCode.ENTER);
             window.await(
-                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.Ready.class::isInstance);
             assertEquals(
                     "paxos:forgets-vote", window.model().source().modelNameOrPathProperty().get());
             window.screenshot("2-source");
 
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Violated.class, verdict(window));
             assertEquals(Page.TRACE, window.model().pageProperty().get());
-            var last = window.model().trace().stepsProperty().get().size() - 1;
-            assertEquals(last, window.model().trace().selectedProperty().get());
-            var code = window.model().trace().code();
-            window.await(code.modelProperty(), CodeSpot.Found.class::isInstance);
-            window.await(code.generatedProperty(), CodeSpot.Found.class::isInstance);
+            var last = window.model().trace().stepRowsProperty().get().size() - 1;
+            assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
+            var code = window.model().trace().codeViewModel();
+            window.await(
+                    code.modelCodeLocationProperty(), StepCodeLocation.Available.class::isInstance);
+            window.await(
+                    code.generatedCodeLocationProperty(),
+                    StepCodeLocation.Available.class::isInstance);
             window.screenshot("3-violated");
             awaitGeneratedCode(window);
             window.screenshot("window", 1440, 900);
@@ -73,18 +79,18 @@ class WindowTest {
             window.awaitFocus(".trace");
             window.press(KeyCode.UP);
             window.press(KeyCode.LEFT);
-            assertEquals(last - 2, window.model().trace().selectedProperty().get());
+            assertEquals(last - 2, window.model().trace().selectedStateIndexProperty().get());
             window.press(KeyCode.HOME);
-            assertEquals(0, window.model().trace().selectedProperty().get());
+            assertEquals(0, window.model().trace().selectedStateIndexProperty().get());
             window.screenshot("3b-initial-state");
             window.press(KeyCode.END);
-            assertEquals(last, window.model().trace().selectedProperty().get());
+            assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
             Fx.run(() -> window.tab(1));
             window.screenshot("3c-network");
             Fx.run(() -> window.tab(2));
             window.await(
-                    window.model().trace().whyNot().statusProperty(),
-                    WhyNotViewModel.Status.Result.class::isInstance);
+                    window.model().trace().disabledActions().statusProperty(),
+                    DisabledActionsViewModel.EvaluationStatus.Evaluated.class::isInstance);
             window.screenshot("3d-why-not");
             Fx.run(() -> window.tab(0));
             Fx.run(() -> window.appearance().toggleTheme());
@@ -109,17 +115,19 @@ class WindowTest {
                             .forEach(field -> field.textProperty().set("9")));
             window.press(KeyCode.F5);
             window.await(
-                    window.model().run().stateProperty(),
+                    window.model().searchRun().stateProperty(),
                     state ->
                             state instanceof RunState.Running(_, _, var latest)
                                     && latest.filter(s -> s.census().distinct() > 10_000)
                                             .isPresent());
             window.press(KeyCode.F6);
-            assertTrue(window.model().run().paused().get());
+            assertTrue(window.model().searchRun().isPaused().get());
             window.screenshot("8-running");
             window.press(KeyCode.F6);
             window.press(KeyCode.ESCAPE);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.HoldsWithin.class, verdict(window));
             window.screenshot("9-stopped");
         }
@@ -131,7 +139,9 @@ class WindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "lock");
             window.click("#run");
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Holds.class, verdict(window));
             window.screenshot("12-holds");
             Fx.run(() -> window.model().pageProperty().set(Page.TRACE));
@@ -141,7 +151,11 @@ class WindowTest {
             window.click("#fold-claims");
             window.click("#claim-EpochGrows");
             assertTrue(
-                    window.model().form().command().get().contains("--property MutualExclusion"));
+                    window.model()
+                            .form()
+                            .commandLine()
+                            .get()
+                            .contains("--property MutualExclusion"));
             window.screenshot("14b-claims");
         }
     }
@@ -159,7 +173,8 @@ class WindowTest {
             window.until("the typed text", () -> window.text().startsWith("oops"));
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.await(
-                    window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.LoadFailed.class::isInstance);
             assertTrue(Files.readString(file).startsWith("oops"));
             window.screenshot("16-broken-by-an-edit");
             // Letters that were typed slowly are undone one by one.
@@ -168,7 +183,9 @@ class WindowTest {
             }
             window.until("the text before", () -> unedited(window));
             window.press(KeyCode.CONTROL, KeyCode.ENTER);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             assertEquals(Relays.text(), Files.readString(file));
             assertInstanceOf(Verdict.Deadlock.class, verdict(window));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
@@ -187,7 +204,9 @@ class WindowTest {
             open(window, "lock");
             System.gc();
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             System.gc();
             Fx.run(() -> window.notices().reportError(new IllegalStateException("out of paper")));
             window.until("the notice", () -> window.shows(".notice-fault"));
@@ -196,7 +215,7 @@ class WindowTest {
                             + " and 2 goals are met.";
             assertEquals(holds, window.text(".banner-headline"));
             assertEquals("out of paper", window.text(".notice-fault > .label"));
-            Fx.run(() -> window.model().run().markOutdated());
+            Fx.run(() -> window.model().searchRun().markOutdated());
             assertEquals("Before your last changes: " + holds, window.text(".banner-headline"));
             window.screenshot("18-notice");
         }
@@ -207,8 +226,10 @@ class WindowTest {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "philosophers");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            var lanes = window.model().trace().sequenceProperty().get().lanes();
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
+            var lanes = window.model().trace().sequenceDiagramProperty().get().lanes();
             assertTrue(lanes.stream().anyMatch(it -> it.name().equals("shared")), lanes::toString);
             window.screenshot("15-shared");
         }
@@ -244,7 +265,8 @@ class WindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             Fx.run(() -> window.model().open(file.toString()));
             window.await(
-                    window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
+                    window.model().source().compilationStateProperty(),
+                    CompilationState.LoadFailed.class::isInstance);
             window.until("the list of problems", () -> window.shows(".problem-place"));
             assertTrue(window.text(".problem-place").startsWith("Broken.java:"));
             window.screenshot("10-errors");
@@ -270,11 +292,13 @@ class WindowTest {
 
     private static void open(OpenWindow window, String spec) {
         Fx.run(() -> window.model().open(spec));
-        window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+        window.await(
+                window.model().source().compilationStateProperty(),
+                CompilationState.Ready.class::isInstance);
     }
 
     private static Verdict verdict(OpenWindow window) {
-        return window.model().run().stateProperty().get()
+        return window.model().searchRun().stateProperty().get()
                         instanceof RunState.Finished(_, var report, _)
                 ? report.verdict()
                 : org.junit.jupiter.api.Assertions.fail("the run has not finished");

@@ -27,7 +27,9 @@ class ZoomWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
-            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             window.press(KeyCode.CONTROL, KeyCode.PLUS);
@@ -47,7 +49,14 @@ class ZoomWindowTest {
             window.press(KeyCode.UP);
             window.until(
                     "the step",
-                    () -> window.model().explore().path().stepsProperty().get().size() == 3);
+                    () ->
+                            window.model()
+                                            .explore()
+                                            .traceViewModel()
+                                            .stepRowsProperty()
+                                            .get()
+                                            .size()
+                                    == 3);
             window.screenshot("57-presenting");
             window.press(KeyCode.SHIFT, KeyCode.F11);
             window.until("everything", () -> window.shows(".toolbar"));
@@ -110,6 +119,6 @@ class ZoomWindowTest {
     }
 
     private static double scale(OpenWindow window) {
-        return Fx.call(() -> window.appearance().scaleProperty().get());
+        return Fx.call(() -> window.appearance().zoomFactorProperty().get());
     }
 }

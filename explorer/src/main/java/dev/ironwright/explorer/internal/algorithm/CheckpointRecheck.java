@@ -3,17 +3,17 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.ids.StableHash;
-import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.CoverageCounters;
 import dev.ironwright.explorer.search.Frontier;
 import dev.ironwright.explorer.search.InitialStateFilter;
-import dev.ironwright.explorer.search.RowCounts;
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.SearchFindings;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.StateSink;
-import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.search.WorkerPool;
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.FingerprintSet;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
@@ -30,23 +30,26 @@ import java.util.stream.IntStream;
 /// fills the visited set, which must be empty at the start, and writes nothing to disk.
 final class CheckpointRecheck implements StateSink {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final SearchContext context;
     private final StateReduction reduction;
-    private final FingerprintSet visited;
-    private final ChunkLog log;
-    private final Findings findings;
+    private final FingerprintSet visitedStates;
+    private final ChunkLog stateLog;
+    private final SearchFindings findings;
 
     /// The hashes of the reached states minus those of the saved states.
-    private final LongAdder balance = new LongAdder();
+    private final LongAdder stateHashDifference = new LongAdder();
 
     CheckpointRecheck(
-            SearchContext context, StateReduction reduction, FingerprintSet visited, ChunkLog log) {
-        tables = context.tables();
+            SearchContext context,
+            StateReduction reduction,
+            FingerprintSet visitedStates,
+            ChunkLog stateLog) {
+        transitionTables = context.transitionTables();
         this.context = context;
         this.reduction = reduction;
-        this.visited = visited;
-        this.log = log;
+        this.visitedStates = visitedStates;
+        this.stateLog = stateLog;
         findings = context.newFindings();
     }
 
@@ -54,166 +57,204 @@ final class CheckpointRecheck implements StateSink {
     /// @throws LimitReachedException if `shouldContinue` returns false
     void run(
             Manifest savedManifest,
-            List<int[]> initial,
+            List<int[]> initialStates,
             WorkerPool pool,
             BooleanSupplier shouldContinue,
-            Runnable tick) {
-        pool.run(() -> addInitialStates(initial), tick);
-        var chunks = new Frontier(log, 0, log.chunks());
-        int expanded = savedManifest.position().level().next();
+            Runnable progressCallback) {
+        pool.runAndWait(() -> addInitialStates(initialStates), progressCallback);
+        var savedChunks = new Frontier(stateLog, 0, stateLog.chunkCount());
+        int expandedChunkCount = savedManifest.searchPosition().currentLevel().nextChunk();
         var tasks =
                 IntStream.range(0, context.plan().workers())
-                        .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, shouldContinue)))
+                        .mapToObj(_ ->
+                                pool.submit(() ->
+                                        reexpandChunks(
+                                                savedChunks, expandedChunkCount, shouldContinue)))
                         .toList();
-        var workers = tasks.stream().map(task -> pool.await(task, tick)).toList();
-        findings.failure()
+        var workers = tasks.stream().map(task -> pool.await(task, progressCallback)).toList();
+        findings.modelFailure()
                 .ifPresent(failure -> {
-                    throw CheckpointException.modelChanged(failure.mistake().what());
+                    throw CheckpointException.modelChanged(failure.modelError().what());
                 });
-        if (!chunks.exhausted()) {
+        if (!savedChunks.isExhausted()) {
             throw new LimitReachedException();
         }
-        pool.run(() -> compare(savedManifest.counts(), workers), tick);
+        pool.runAndWait(
+                () -> requireSameResults(savedManifest.counts(), workers), progressCallback);
     }
 
-    private void addInitialStates(List<int[]> initial) {
-        reduction.begin(initial);
-        var filter =
-                new InitialStateFilter(tables, context.monitor(), findings, new RowCounts(tables));
-        for (int i = 0; i < initial.size(); i++) {
-            var state = reduction.representative(initial.get(i));
-            long key = reduction.key(state, tables);
-            if (visited.add(key) && filter.admits(state, i)) {
-                filter.check(state, add(key, 0, state, tables.slots()));
+    private void addInitialStates(List<int[]> initialStates) {
+        reduction.validateInitialStates(initialStates);
+        var initialStateFilter =
+                new InitialStateFilter(
+                        transitionTables,
+                        context.claimMonitor(),
+                        findings,
+                        new CoverageCounters(transitionTables));
+        for (int i = 0; i < initialStates.size(); i++) {
+            var state = reduction.representativeState(initialStates.get(i));
+            long stateKey = reduction.visitedSetKey(state, transitionTables);
+            if (visitedStates.add(stateKey) && initialStateFilter.passesConstraints(state, i)) {
+                initialStateFilter.checkInvariantsAndGoals(
+                        state, add(stateKey, 0, state, transitionTables.slots()));
             }
         }
     }
 
-    private Worker expand(Frontier chunks, int expanded, BooleanSupplier shouldContinue) {
-        var worker = worker(findings);
-        var state = new int[tables.width()];
-        for (var chunk = chunks.take(); chunk != null; chunk = chunks.take()) {
+    private SearchWorker reexpandChunks(
+            Frontier savedChunks, int expandedChunkCount, BooleanSupplier shouldContinue) {
+        var worker = newWorker(findings);
+        var state = new int[transitionTables.width()];
+        for (var chunk = savedChunks.takeNextChunk();
+                chunk != null;
+                chunk = savedChunks.takeNextChunk()) {
             for (int i = 0; i < chunk.size(); i++) {
-                chunk.get(i, state, tables.slots());
-                balance.add(-hash(reduction.key(state, tables)));
+                chunk.unpackState(i, state, transitionTables.slots());
+                stateHashDifference.add(
+                        -nonZeroHash(reduction.visitedSetKey(state, transitionTables)));
             }
-            if (chunk.number() < expanded) {
+            if (chunk.chunkNumber() < expandedChunkCount) {
                 worker.expand(chunk);
             }
-            if (!shouldContinue.getAsBoolean() || findings.failure().isPresent()) {
+            if (!shouldContinue.getAsBoolean() || findings.modelFailure().isPresent()) {
                 break;
             }
         }
         return worker;
     }
 
-    private Worker worker(Findings into) {
-        var worker = reduction.worker(context.monitor(), visited, into, context.plan().deadlock());
+    private SearchWorker newWorker(SearchFindings targetFindings) {
+        var worker =
+                reduction.newWorker(
+                        context.claimMonitor(),
+                        visitedStates,
+                        targetFindings,
+                        context.plan().deadlock());
         worker.assumeUncheckedParents();
-        worker.writeTo(this);
+        worker.setStateSink(this);
         return worker;
     }
 
-    private void compare(Manifest.Counts counts, List<Worker> workers) {
-        reduction.verify();
+    private void requireSameResults(Manifest.SearchCounts savedCounts, List<SearchWorker> workers) {
+        reduction.verifyAssumptions();
         var savedFindings = context.newFindings();
-        require(counts.found().length() >= savedFindings.saved().length(), "the goals differ");
-        require(
-                (counts.found().length() - savedFindings.saved().length()) % 3 == 0,
+        requireUnchanged(
+                savedCounts.encodedFindings().length()
+                        >= savedFindings.encodeForCheckpoint().length(),
                 "the goals differ");
-        savedFindings.restore(counts.found());
-        boolean sameStates = balance.sum() == 0;
-        compare(savedFindings);
-        require(
-                sameStates
-                        && workers.stream().mapToLong(Worker::generated).sum() == counts.generated()
-                        && workers.stream().mapToLong(it -> it.counts().stopped()).sum()
-                                == counts.stopped(),
+        requireUnchanged(
+                (savedCounts.encodedFindings().length()
+                                        - savedFindings.encodeForCheckpoint().length())
+                                % 3
+                        == 0,
+                "the goals differ");
+        savedFindings.restore(savedCounts.encodedFindings());
+        boolean hasSameStates = stateHashDifference.sum() == 0;
+        requireSameFindings(savedFindings);
+        requireUnchanged(
+                hasSameStates
+                        && workers.stream().mapToLong(SearchWorker::generatedStateCount).sum()
+                                == savedCounts.generatedStates()
+                        && workers.stream()
+                                        .mapToLong(it ->
+                                                it.coverageCounters().clockBlockedStateCount())
+                                        .sum()
+                                == savedCounts.clockBlockedStates(),
                 "the reachable states or their steps differ");
     }
 
     /// Verifies that rechecking the checkpoint's states found the same violations, deadlock
     /// and reached goals as the checkpoint records. Each saved finding must still occur in its
     /// recorded state, because the resumed search will report it.
-    private void compare(Findings savedFindings) {
-        var claims = tables.instance().model().claims();
-        for (var violation : findings.broken()) {
-            require(
-                    savedFindings.broken().stream().anyMatch(it -> it.claim() == violation.claim()),
+    private void requireSameFindings(SearchFindings savedFindings) {
+        var claims = transitionTables.instance().model().claims();
+        for (var violation : findings.violations()) {
+            requireUnchanged(
+                    savedFindings.violations().stream()
+                            .anyMatch(it -> it.claimIndex() == violation.claimIndex()),
                     "claim %s is violated within the saved states"
-                            .formatted(claims.get(violation.claim()).name()));
+                            .formatted(claims.get(violation.claimIndex()).name()));
         }
-        for (var violation : savedFindings.broken()) {
-            require(
+        for (var violation : savedFindings.violations()) {
+            requireUnchanged(
                     isReproduced(violation),
                     "the saved violation of %s was not reproduced"
-                            .formatted(claims.get(violation.claim()).name()));
+                            .formatted(claims.get(violation.claimIndex()).name()));
         }
-        require(
+        requireUnchanged(
                 savedFindings
-                        .deadlock()
-                        .map(it -> findingsFrom(it).deadlock().isPresent())
-                        .orElse(findings.deadlock().isEmpty()),
+                        .deadlockStateNumber()
+                        .map(it -> findingsOfExpanding(it).deadlockStateNumber().isPresent())
+                        .orElse(findings.deadlockStateNumber().isEmpty()),
                 "the deadlocks among the saved states differ");
-        for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
-            require(
-                    savedFindings.isGoalReached(goal)
-                            ? satisfiesGoal(savedFindings.goalState(goal), goal)
-                            : !findings.isGoalReached(goal),
+        for (int goalIndex = 0;
+                goalIndex < context.claimMonitor().goalNames().size();
+                goalIndex++) {
+            requireUnchanged(
+                    savedFindings.isGoalReached(goalIndex)
+                            ? satisfiesGoal(savedFindings.goalStateNumber(goalIndex), goalIndex)
+                            : !findings.isGoalReached(goalIndex),
                     "goal %s is reached in different states"
-                            .formatted(context.monitor().goalNames().get(goal)));
+                            .formatted(context.claimMonitor().goalNames().get(goalIndex)));
         }
     }
 
-    private boolean satisfiesGoal(long number, int goal) {
-        return context.monitor().meets(goal, Arrival.at(state(number)));
+    private boolean satisfiesGoal(long stateNumber, int goalIndex) {
+        return context.claimMonitor().meets(goalIndex, Arrival.at(loadState(stateNumber)));
     }
 
-    private boolean isReproduced(Findings.Violation violation) {
-        if (violation.state() >= 0 && violation.ordinal() < 0) {
-            return context.monitor()
-                    .breaks(violation.claim(), Arrival.at(state(violation.state())));
+    private boolean isReproduced(SearchFindings.Violation violation) {
+        if (violation.stateNumber() >= 0 && violation.transitionIndex() < 0) {
+            return context.claimMonitor()
+                    .breaks(violation.claimIndex(), Arrival.at(loadState(violation.stateNumber())));
         }
-        return findings.broken().contains(violation)
-                || (violation.state() >= 0
-                        && findingsFrom(violation.state()).broken().contains(violation));
+        return findings.violations().contains(violation)
+                || (violation.stateNumber() >= 0
+                        && findingsOfExpanding(violation.stateNumber())
+                                .violations()
+                                .contains(violation));
     }
 
-    private Findings findingsFrom(long number) {
+    private SearchFindings findingsOfExpanding(long stateNumber) {
         var recheckFindings = context.newFindings();
-        var state = state(number);
-        worker(recheckFindings).expand(state, reduction.key(state, tables), number, this);
+        var state = loadState(stateNumber);
+        newWorker(recheckFindings)
+                .expand(state, reduction.visitedSetKey(state, transitionTables), stateNumber, this);
         return recheckFindings;
     }
 
-    private int[] state(long number) {
-        var state = new int[tables.width()];
-        Objects.requireNonNull(log.take((int) (number / Chunk.CAPACITY)))
-                .get((int) (number % Chunk.CAPACITY), state, tables.slots());
+    private int[] loadState(long stateNumber) {
+        var state = new int[transitionTables.width()];
+        Objects.requireNonNull(
+                        stateLog.takeForExpansion((int) (stateNumber / StateChunk.MAX_STATES)))
+                .unpackState(
+                        (int) (stateNumber % StateChunk.MAX_STATES),
+                        state,
+                        transitionTables.slots());
         return state;
     }
 
-    private static void require(boolean condition, String difference) {
+    private static void requireUnchanged(boolean condition, String changeDescription) {
         if (!condition) {
-            throw CheckpointException.modelChanged(difference);
+            throw CheckpointException.modelChanged(changeDescription);
         }
     }
 
     /// Returns a nonzero hash of a state's key in the visited set, to be added to a checksum.
     /// The keys themselves are unsuitable: in a search that stores full states, they are not
     /// random and may be zero.
-    private static long hash(long key) {
-        return StableHash.mix(key) | 1;
+    private static long nonZeroHash(long stateKey) {
+        return StableHash.mix(stateKey) | 1;
     }
 
     @Override
     public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
-        balance.add(hash(fingerprint));
+        stateHashDifference.add(nonZeroHash(fingerprint));
         return 0;
     }
 
     @Override
-    public void reachedFrom(long from, int ordinal) {
+    public void recordPredecessor(long predecessorNumber, int transitionIndex) {
         // The log already has the predecessors.
     }
 }

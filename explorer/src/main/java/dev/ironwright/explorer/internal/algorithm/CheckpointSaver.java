@@ -7,15 +7,15 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.checkpoint.CheckpointErrors;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Manifest;
-import dev.ironwright.explorer.checkpoint.Manifest.Counts;
-import dev.ironwright.explorer.checkpoint.Manifest.Level;
-import dev.ironwright.explorer.checkpoint.Manifest.Position;
-import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.checkpoint.Manifest.LevelChunkRange;
+import dev.ironwright.explorer.checkpoint.Manifest.SearchCounts;
+import dev.ironwright.explorer.checkpoint.Manifest.SearchPosition;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.internal.distributed.LevelStore;
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
-import dev.ironwright.explorer.store.DamageException;
+import dev.ironwright.explorer.store.CorruptStateDataException;
 import dev.ironwright.explorer.store.DiskException;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.io.IOException;
@@ -29,46 +29,48 @@ import java.util.function.Consumer;
 /// restores them on resume.
 final class CheckpointSaver implements AutoCloseable {
 
-    private final Checkpoints options;
+    private final Checkpoints checkpointOptions;
     private final CheckpointFolder folder;
-    private final Tables tables;
-    private final Map<String, String> subject;
+    private final Tables transitionTables;
+    private final Map<String, String> searchProperties;
     private final Optional<Manifest> savedManifest;
     private final boolean needsRecheck;
-    private final long diskBudget;
-    private final Identity identity;
+    private final long queueMemoryBytes;
+    private final Identity stateIdentity;
     private volatile long lastSaveNanos = System.nanoTime();
 
     /// @throws dev.ironwright.explorer.CheckpointException when the folder cannot be used
-    CheckpointSaver(Checkpoints options, Tables tables, Plan plan) {
-        this.options = options;
-        this.tables = tables;
-        diskBudget = plan.storage().room();
-        identity = plan.storage().identity();
-        subject = Subject.of(tables.instance(), plan);
+    CheckpointSaver(Checkpoints checkpointOptions, Tables transitionTables, Plan plan) {
+        this.checkpointOptions = checkpointOptions;
+        this.transitionTables = transitionTables;
+        queueMemoryBytes = plan.storage().room();
+        stateIdentity = plan.storage().identity();
+        searchProperties = SearchIdentity.describeSearch(transitionTables.instance(), plan);
         savedManifest =
-                switch (options.origin()) {
+                switch (checkpointOptions.origin()) {
                     case ANEW -> Optional.empty();
-                    case SAVED -> Optional.of(CheckpointFolder.read(options.folder()));
+                    case SAVED ->
+                            Optional.of(CheckpointFolder.readManifest(checkpointOptions.folder()));
                 };
         needsRecheck =
                 savedManifest.isPresent()
-                        && Subject.needsRecheck(savedManifest.get().subject(), subject);
-        if (savedManifest.isPresent() && LevelStore.isOfCluster(savedManifest.get())) {
+                        && SearchIdentity.codeMayHaveChanged(
+                                savedManifest.get().searchProperties(), searchProperties);
+        if (savedManifest.isPresent() && LevelStore.isClusterCheckpoint(savedManifest.get())) {
             throw new CheckpointException(
                     ("the checkpoint in %s was written by a cluster search. Resume it"
                                     + " on a cluster.")
-                            .formatted(options.folder()));
+                            .formatted(checkpointOptions.folder()));
         }
         folder =
                 savedManifest.isPresent()
-                        ? CheckpointFolder.reopen(options.folder())
-                        : CheckpointFolder.create(options.folder());
-        tables.journal().begin();
+                        ? CheckpointFolder.reopen(checkpointOptions.folder())
+                        : CheckpointFolder.create(checkpointOptions.folder());
+        transitionTables.journal().begin();
     }
 
     /// Returns the manifest of the checkpoint being resumed, if any.
-    Optional<Manifest> saved() {
+    Optional<Manifest> savedManifest() {
         return savedManifest;
     }
 
@@ -78,81 +80,91 @@ final class CheckpointSaver implements AutoCloseable {
     }
 
     /// Opens the state log, which writes every state to disk.
-    ChunkLog log() {
-        long end = savedManifest.map(it -> it.position().logEnd()).orElse(0L);
-        int chunks = savedManifest.map(it -> it.position().chunks()).orElse(0);
+    ChunkLog openStateLog() {
+        long logEndOffset = savedManifest.map(it -> it.searchPosition().stateLogBytes()).orElse(0L);
+        int chunkCount = savedManifest.map(it -> it.searchPosition().chunkCount()).orElse(0);
         try {
-            return ChunkLog.persistent(folder.log(), end, chunks, diskBudget);
-        } catch (DamageException e) {
+            return ChunkLog.openPersistent(
+                    folder.stateLogPath(), logEndOffset, chunkCount, queueMemoryBytes);
+        } catch (CorruptStateDataException e) {
             close();
-            throw CheckpointErrors.damaged(e);
+            throw CheckpointErrors.damagedError(e);
         } catch (DiskException e) {
             close();
             throw new CheckpointException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    /// Restores the id of every value, and passes all saved states to `reader`.
+    /// Restores the id of every value, and passes all saved states to `chunkConsumer`.
     ///
     /// @return the initial states
-    List<int[]> restore(ChunkLog log, Consumer<Chunk> reader) {
-        tables.replayJournal(folder.journal(savedManifest.orElseThrow().position()));
-        var initial = tables.initial();
+    List<int[]> restoreStates(ChunkLog stateLog, Consumer<StateChunk> chunkConsumer) {
+        transitionTables.replayJournal(
+                folder.readJournal(savedManifest.orElseThrow().searchPosition()));
+        var initialStates = transitionTables.initial();
         // The saved journal already contains the initial states.
-        var _ = tables.journal().drain();
+        var _ = transitionTables.journal().drain();
         try {
-            log.readAll(
+            stateLog.readAllChunks(
                     chunk -> {
                         requireMatchingIds(chunk);
-                        reader.accept(chunk);
+                        chunkConsumer.accept(chunk);
                     },
                     _ -> {});
-        } catch (DamageException e) {
-            throw CheckpointErrors.damaged(e);
+        } catch (CorruptStateDataException e) {
+            throw CheckpointErrors.damagedError(e);
         }
-        return initial;
+        return initialStates;
     }
 
     /// Verifies that a saved block of states still has the same meaning after the interned
     /// values were restored. Recomputes the fingerprint of the block's first state, and
     /// compares it with the saved fingerprint.
-    private void requireMatchingIds(Chunk chunk) {
-        var state = new int[tables.width()];
-        chunk.get(0, state, tables.slots());
-        if (identity == Identity.FINGERPRINT && tables.fingerprint(state) != chunk.fingerprint(0)) {
-            throw CheckpointErrors.damaged(
-                    "the journal does not match the saved states in " + options.folder());
+    private void requireMatchingIds(StateChunk chunk) {
+        var state = new int[transitionTables.width()];
+        chunk.unpackState(0, state, transitionTables.slots());
+        if (stateIdentity == Identity.FINGERPRINT
+                && transitionTables.fingerprint(state) != chunk.fingerprint(0)) {
+            throw CheckpointErrors.damagedError(
+                    "the journal does not match the saved states in " + checkpointOptions.folder());
         }
     }
 
     /// Returns true if the workers should pause for a checkpoint.
-    boolean isDue() {
-        return System.nanoTime() - lastSaveNanos > options.every().toNanos();
+    boolean isCheckpointDue() {
+        return System.nanoTime() - lastSaveNanos > checkpointOptions.every().toNanos();
     }
 
     /// Writes a checkpoint. All workers must be paused.
     ///
     /// @throws dev.ironwright.explorer.store.DiskException if the write fails
-    void save(ChunkLog log, Level level, int depth, Counts counts) {
+    void save(
+            ChunkLog stateLog, LevelChunkRange currentLevel, int depth, SearchCounts searchCounts) {
         try {
-            log.force();
-            folder.append(tables.journal().drain());
-            var position =
-                    new Position(
-                            log.diskBytes(),
-                            log.chunks(),
-                            folder.journalBytes(),
-                            folder.journalSum(),
-                            level,
+            stateLog.syncToDisk();
+            folder.appendToJournal(transitionTables.journal().drain());
+            var searchPosition =
+                    new SearchPosition(
+                            stateLog.diskBytes(),
+                            stateLog.chunkCount(),
+                            folder.journalSizeBytes(),
+                            folder.journalChecksum(),
+                            currentLevel,
                             depth);
-            folder.write(new Manifest(subject, options.request(), position, counts));
+            folder.writeManifest(
+                    new Manifest(
+                            searchProperties,
+                            checkpointOptions.request(),
+                            searchPosition,
+                            searchCounts));
             lastSaveNanos = System.nanoTime();
         } catch (NoSuchFileException _) {
             // The folder was deleted. Continue without a checkpoint rather than lose the
             // search.
             lastSaveNanos = System.nanoTime();
         } catch (IOException e) {
-            throw new DiskException("cannot write the checkpoint in " + options.folder(), e);
+            throw new DiskException(
+                    "cannot write the checkpoint in " + checkpointOptions.folder(), e);
         }
     }
 

@@ -18,15 +18,15 @@ import dev.ironwright.explorer.cluster.LevelTask;
 import dev.ironwright.explorer.cluster.Merged;
 import dev.ironwright.explorer.cluster.PartitionData;
 import dev.ironwright.explorer.internal.distributed.ClusterMember;
-import dev.ironwright.explorer.internal.distributed.ClusterPaths;
 import dev.ironwright.explorer.internal.distributed.ClusterTotals;
+import dev.ironwright.explorer.internal.distributed.ClusterTraceReconstructor;
 import dev.ironwright.explorer.internal.distributed.LevelStore;
-import dev.ironwright.explorer.internal.trace.Paths;
-import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.internal.trace.PathBuilder;
+import dev.ironwright.explorer.search.CoverageCounters;
 import dev.ironwright.explorer.search.InitialStateFilter;
 import dev.ironwright.explorer.search.MemoryLimit;
-import dev.ironwright.explorer.search.RowCounts;
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.DiskException;
 import dev.ironwright.explorer.tables.LimitReachedException;
@@ -55,207 +55,240 @@ import java.util.stream.IntStream;
 /// reconstructs the path and expands that state again to confirm the report.
 final class ClusterSearch implements SearchAlgorithm {
 
-    private static final long TICK_MILLIS = 100;
+    private static final long POLL_INTERVAL_MILLIS = 100;
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final SearchContext context;
     private final Cluster cluster;
-    private final LevelStore store;
-    private final ClusterMember member;
+    private final LevelStore levelStore;
+    private final ClusterMember localMember;
     private final SearchLimits limits;
-    private final Findings findings;
-    private final ClusterTotals totals;
-    private final ClusterPaths paths;
-    private final List<int[]> initial = new ArrayList<>();
-    private final List<Long> distinctByLevel = new ArrayList<>();
+    private final SearchFindings findings;
+    private final ClusterTotals clusterTotals;
+    private final ClusterTraceReconstructor clusterPaths;
+    private final List<int[]> initialStates = new ArrayList<>();
+    private final List<Long> cumulativeStateCounts = new ArrayList<>();
     private final long startNanos = System.nanoTime();
-    private long distinct;
-    private long queued;
+    private long distinctStateCount;
+    private long queuedStateCount;
     private int depth;
-    private int partitions;
-    private long nanosBefore;
+    private int partitionCount;
+    private long nanosBeforeResume;
 
     ClusterSearch(SearchContext context, Cluster cluster) {
-        tables = context.tables();
+        transitionTables = context.transitionTables();
         this.context = context;
         this.cluster = cluster;
-        member = new ClusterMember(tables, context.monitor());
-        store = new LevelStore(context.plan(), tables, member.coding());
-        limits = new SearchLimits(context, () -> distinct, () -> 0);
+        localMember = new ClusterMember(transitionTables, context.claimMonitor());
+        levelStore = new LevelStore(context.plan(), transitionTables, localMember.valueCoding());
+        limits = new SearchLimits(context, () -> distinctStateCount, () -> 0);
         findings = context.newFindings();
-        totals = new ClusterTotals(tables, context.monitor());
-        paths = new ClusterPaths(tables, initial);
+        clusterTotals = new ClusterTotals(transitionTables, context.claimMonitor());
+        clusterPaths = new ClusterTraceReconstructor(transitionTables, initialStates);
     }
 
     @Override
-    public Exploration run() {
-        try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), () -> {})) {
+    public SearchResult run() {
+        try (var pool = new WorkerPool(transitionTables, context.plan().withWorkers(1), () -> {})) {
             context.listener().on(new Progress.Began(Progress.Phase.INITIAL_STATES));
             awaitWorkers();
-            pool.call(this::initialize, this::tick);
+            pool.callAndWait(this::initializeLevels, this::pollLimitsAndProgress);
             context.listener().on(new Progress.Began(Progress.Phase.SEARCH));
-            while (queued > 0) {
+            while (queuedStateCount > 0) {
                 // A paused search waits between levels.
                 boolean _ = context.control().proceed();
-                tick();
-                if (limits.stopBefore(depth) || findings.shouldStop() || !expand(pool)) {
+                pollLimitsAndProgress();
+                if (limits.shouldStopBeforeLevel(depth)
+                        || findings.shouldStop()
+                        || !expandLevel(pool)) {
                     break;
                 }
-                limits.clear();
+                limits.clearReachedLimit();
             }
         } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
         } catch (DiskException _) {
-            limits.reach(Limit.DISK);
+            limits.markReached(Limit.DISK);
         } catch (MistakeException e) {
-            findings.failed(new Findings.Failure(e.mistake(), -1, -1));
+            findings.recordFailure(new SearchFindings.ModelFailure(e.mistake(), -1, -1));
         } catch (CheckpointException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            var modelError = tables.stray(e);
+            var modelError = transitionTables.stray(e);
             if (modelError.isEmpty()) {
                 throw e;
             }
-            findings.failed(new Findings.Failure(modelError.get(), -1, -1));
+            findings.recordFailure(new SearchFindings.ModelFailure(modelError.get(), -1, -1));
         }
-        var extent =
-                new Exploration.Extent(
-                        census(), limits.reached(), depth, List.copyOf(distinctByLevel));
-        var result =
-                new Exploration.Found(
-                        findings, new Paths(tables, paths, initial), Order.BREADTH_FIRST);
-        return new Exploration(tables, context.monitor(), result, totals, extent);
+        var exploredExtent =
+                new SearchResult.ExploredExtent(
+                        searchStatistics(),
+                        limits.reachedLimit(),
+                        depth,
+                        List.copyOf(cumulativeStateCounts));
+        var searchResults =
+                new SearchResult.FindingsWithPaths(
+                        findings,
+                        new PathBuilder(transitionTables, clusterPaths, initialStates),
+                        Order.BREADTH_FIRST);
+        return new SearchResult(
+                transitionTables,
+                context.claimMonitor(),
+                searchResults,
+                clusterTotals,
+                exploredExtent);
     }
 
     private void awaitWorkers() {
         while (!cluster.isReady()) {
-            tick();
-            if (limits.reached().isPresent()) {
+            pollLimitsAndProgress();
+            if (limits.reachedLimit().isPresent()) {
                 throw new LimitReachedException();
             }
-            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(TICK_MILLIS));
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(POLL_INTERVAL_MILLIS));
         }
     }
 
-    private LevelTask task(int level) {
-        long unreachedGoals = 0;
-        for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
-            unreachedGoals |= findings.isGoalReached(goal) ? 0 : 1L << goal;
+    private LevelTask newLevelTask(int searchLevel) {
+        long unreachedGoalBits = 0;
+        for (int goalIndex = 0;
+                goalIndex < context.claimMonitor().goalNames().size();
+                goalIndex++) {
+            unreachedGoalBits |= findings.isGoalReached(goalIndex) ? 0 : 1L << goalIndex;
         }
         return new LevelTask(
-                store.files().folder().toString(),
-                level,
-                partitions,
+                levelStore.levelFiles().folder().toString(),
+                searchLevel,
+                partitionCount,
                 context.plan().deadlock(),
                 context.plan().keepsGoing(),
-                unreachedGoals,
+                unreachedGoalBits,
                 context.plan().stepTime().toNanos());
     }
 
     /// Adds the initial states, and restores the search levels of the checkpoint if there is
     /// one.
-    private int initialize() {
-        initial.addAll(tables.initial(() -> limits.reached().isEmpty()));
-        partitions = store.saved() > 0 ? store.read(1).partitions() : cluster.partitions();
-        var before = task(0);
-        var unpublished = new HashMap<Long, Object>();
-        var outbox = member.outbox(before, unpublished);
-        var rowCounts = new RowCounts(tables);
-        var filter = new InitialStateFilter(tables, context.monitor(), findings, rowCounts);
-        var fingerprints = new HashSet<Long>();
-        for (int i = 0; i < initial.size(); i++) {
-            var state = initial.get(i);
-            long fingerprint = tables.fingerprint(state);
-            if (fingerprints.add(fingerprint) && filter.admits(state, i)) {
-                filter.check(state, paths.begin(i));
-                outbox.add(fingerprint, i, 0, -1, state);
+    private int initializeLevels() {
+        initialStates.addAll(transitionTables.initial(() -> limits.reachedLimit().isEmpty()));
+        partitionCount =
+                levelStore.savedLevelCount() > 0
+                        ? levelStore.readLevelSummary(1).partitionCount()
+                        : cluster.partitions();
+        var previousLevelTask = newLevelTask(0);
+        var unpublishedValues = new HashMap<Long, Object>();
+        var outbox = localMember.newOutbox(previousLevelTask, unpublishedValues);
+        var transitionRowCounts = new CoverageCounters(transitionTables);
+        var initialStateFilter =
+                new InitialStateFilter(
+                        transitionTables, context.claimMonitor(), findings, transitionRowCounts);
+        var seenFingerprints = new HashSet<Long>();
+        for (int i = 0; i < initialStates.size(); i++) {
+            var state = initialStates.get(i);
+            long fingerprint = transitionTables.fingerprint(state);
+            if (seenFingerprints.add(fingerprint)
+                    && initialStateFilter.passesConstraints(state, i)) {
+                initialStateFilter.checkInvariantsAndGoals(
+                        state, clusterPaths.registerInitialState(i));
+                outbox.addSuccessor(fingerprint, i, 0, -1, state);
             }
         }
-        totals.begin(rowCounts);
-        outbox.close();
-        if (store.saved() == 0) {
-            var mergedPartitions = merged(outbox.take(), before);
-            store.files().writeValues(1, member.coding().write(unpublished));
-            var first = new FinishedLevel(partitions, nanos(), mergedPartitions);
-            store.finish(1, first);
-            addLevel(first, before);
+        clusterTotals.addInitialStateCounts(transitionRowCounts);
+        outbox.flushAll();
+        if (levelStore.savedLevelCount() == 0) {
+            var mergedPartitions =
+                    mergePartitions(outbox.drainCompletedBlocks(), previousLevelTask);
+            levelStore
+                    .levelFiles()
+                    .writeValues(1, localMember.valueCoding().serialize(unpublishedValues));
+            var firstLevel = new FinishedLevel(partitionCount, elapsedNanos(), mergedPartitions);
+            levelStore.finishLevel(1, firstLevel);
+            recordFinishedLevel(firstLevel, previousLevelTask);
         } else {
-            for (int level = 1; level <= store.saved(); level++) {
-                var savedLevel = store.read(level);
-                addLevel(savedLevel, task(level - 1));
-                nanosBefore = savedLevel.nanos();
+            for (int searchLevel = 1; searchLevel <= levelStore.savedLevelCount(); searchLevel++) {
+                var savedLevel = levelStore.readLevelSummary(searchLevel);
+                recordFinishedLevel(savedLevel, newLevelTask(searchLevel - 1));
+                nanosBeforeResume = savedLevel.elapsedNanos();
             }
         }
-        filter.require(distinct);
+        initialStateFilter.requireInitialStates(distinctStateCount);
         return 0;
     }
 
-    private List<Merged> merged(List<PartitionData> batches, LevelTask before) {
-        var byPartition = batches.stream().collect(Collectors.groupingBy(PartitionData::to));
-        return IntStream.range(0, before.partitions())
-                .mapToObj(partition ->
-                        member.merge(
-                                before,
-                                partition,
-                                byPartition.getOrDefault(partition, List.of()).iterator()))
+    private List<Merged> mergePartitions(List<PartitionData> batches, LevelTask previousLevelTask) {
+        var batchesByPartition =
+                batches.stream().collect(Collectors.groupingBy(PartitionData::targetPartition));
+        return IntStream.range(0, previousLevelTask.partitions())
+                .mapToObj(partitionIndex ->
+                        localMember.mergePartition(
+                                previousLevelTask,
+                                partitionIndex,
+                                batchesByPartition
+                                        .getOrDefault(partitionIndex, List.of())
+                                        .iterator()))
                 .toList();
     }
 
     /// Adds the counts and findings of a finished level.
     ///
     /// @param task the task that produced the level
-    private void addLevel(FinishedLevel level, LevelTask task) {
-        queued = level.found();
-        distinct += queued;
-        level.merged().forEach(totals::add);
-        confirm(level.expanded().stream().flatMap(e -> e.sightings().stream()).toList(), task);
-        if (queued > 0) {
+    private void recordFinishedLevel(FinishedLevel finishedLevel, LevelTask task) {
+        queuedStateCount = finishedLevel.newStateCount();
+        distinctStateCount += queuedStateCount;
+        finishedLevel.mergeResults().forEach(clusterTotals::addMergeResult);
+        confirmFindings(
+                finishedLevel.expansionReports().stream()
+                        .flatMap(e -> e.sightings().stream())
+                        .toList(),
+                task);
+        if (queuedStateCount > 0) {
             depth++;
-            distinctByLevel.add(distinct);
+            cumulativeStateCounts.add(distinctStateCount);
         }
     }
 
     /// Expands one level. Returns false if a limit or a model error stops the search.
-    private boolean expand(WorkerPool pool) {
-        var task = task(depth);
-        var mergedPartitions = await(cluster.run(task));
+    private boolean expandLevel(WorkerPool pool) {
+        var task = newLevelTask(depth);
+        var mergedPartitions = awaitLevel(cluster.run(task));
         if (mergedPartitions.isEmpty()) {
             return false;
         }
         Preconditions.checkState(
-                mergedPartitions.get().size() == partitions,
+                mergedPartitions.get().size() == partitionCount,
                 "the cluster returned %s of %s partitions",
                 mergedPartitions.get().size(),
-                partitions);
-        var next = new FinishedLevel(partitions, nanos(), mergedPartitions.get());
-        var unpublished = new HashMap<Long, Object>();
-        for (var expansion : next.expanded()) {
-            expansion.values().forEach(member::registerValue);
-            unpublished.putAll(expansion.values());
+                partitionCount);
+        var nextLevel = new FinishedLevel(partitionCount, elapsedNanos(), mergedPartitions.get());
+        var unpublishedValues = new HashMap<Long, Object>();
+        for (var expansion : nextLevel.expansionReports()) {
+            expansion.values().forEach(localMember::registerValue);
+            unpublishedValues.putAll(expansion.values());
         }
-        store.files().writeValues(depth + 1, member.coding().write(unpublished));
-        pool.call(
+        levelStore
+                .levelFiles()
+                .writeValues(depth + 1, localMember.valueCoding().serialize(unpublishedValues));
+        pool.callAndWait(
                 () -> {
-                    addLevel(next, task);
+                    recordFinishedLevel(nextLevel, task);
                     return 0;
                 },
-                this::tick);
-        if (findings.failure().isPresent()) {
+                this::pollLimitsAndProgress);
+        if (findings.modelFailure().isPresent()) {
             return false;
         }
-        store.finish(task.level() + 1, next);
+        levelStore.finishLevel(task.level() + 1, nextLevel);
         return true;
     }
 
     /// Waits for the cluster to finish a breadth-first level. Returns empty if a search limit
     /// is reached first.
-    private Optional<List<Merged>> await(CompletableFuture<List<Merged>> levelFuture) {
+    private Optional<List<Merged>> awaitLevel(CompletableFuture<List<Merged>> levelFuture) {
         while (true) {
             try {
-                return Optional.of(levelFuture.get(TICK_MILLIS, TimeUnit.MILLISECONDS));
+                return Optional.of(levelFuture.get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
-                tick();
-                if (limits.reached().isPresent()) {
+                pollLimitsAndProgress();
+                if (limits.reachedLimit().isPresent()) {
                     levelFuture.cancel(true);
                     return Optional.empty();
                 }
@@ -272,97 +305,101 @@ final class ClusterSearch implements SearchAlgorithm {
 
     /// Reproduces the findings that the cluster reported, such as violations. For each
     /// distinct finding, expands locally one state in which it was reported.
-    private void confirm(List<Finding> reports, LevelTask task) {
-        var first = new HashMap<List<Object>, Finding>();
-        var inOrder =
-                reports.stream()
+    private void confirmFindings(List<Finding> reportedFindings, LevelTask task) {
+        var firstFindingByKey = new HashMap<List<Object>, Finding>();
+        var sortedFindings =
+                reportedFindings.stream()
                         .sorted(
                                 Comparator.comparing(Finding::kind)
                                         .thenComparingInt(Finding::what)
                                         .thenComparingLong(Finding::state))
                         .toList();
-        for (var finding : inOrder) {
-            boolean oncePerKind =
+        for (var finding : sortedFindings) {
+            boolean confirmsOnePerKind =
                     finding.kind() == Finding.Kind.MISTAKE
                             || finding.kind() == Finding.Kind.BROKEN
                                     && !context.plan().keepsGoing();
-            first.putIfAbsent(List.of(finding.kind(), oncePerKind ? 0 : finding.what()), finding);
+            firstFindingByKey.putIfAbsent(
+                    List.of(finding.kind(), confirmsOnePerKind ? 0 : finding.what()), finding);
         }
-        first.values().forEach(each -> confirm(each, task));
+        firstFindingByKey.values().forEach(representative -> confirmFinding(representative, task));
     }
 
-    private void confirm(Finding finding, LevelTask task) {
+    private void confirmFinding(Finding finding, LevelTask task) {
         var modelError = finding.mistake();
         if (modelError.isPresent()
                 && (finding.state() == -1 || modelError.get().kind() == Mistake.Kind.STEP_HANGS)) {
-            findings.failed(new Findings.Failure(modelError.get(), -1, -1));
+            findings.recordFailure(new SearchFindings.ModelFailure(modelError.get(), -1, -1));
             return;
         }
-        long number = paths.to(finding.state(), task);
-        paths.expand(number, context.monitor(), findings, context.plan().deadlock());
+        long stateNumber = clusterPaths.reconstructPathTo(finding.state(), task);
+        clusterPaths.expandAndCheckState(
+                stateNumber, context.claimMonitor(), findings, context.plan().deadlock());
         if (!isConfirmed(finding)) {
-            findings.failed(
-                    new Findings.Failure(
-                            modelError.orElseGet(this::nondeterminismError), number, -1));
+            findings.recordFailure(
+                    new SearchFindings.ModelFailure(
+                            modelError.orElseGet(this::nondeterminismError), stateNumber, -1));
         }
     }
 
     private boolean isConfirmed(Finding finding) {
         return switch (finding.kind()) {
             case BROKEN ->
-                    findings.broken().stream()
+                    findings.violations().stream()
                             .anyMatch(it ->
                                     context.plan().keepsGoing()
-                                            ? it.claim() == finding.what()
-                                            : it.claim() <= finding.what());
-            case STUCK -> findings.deadlock().isPresent();
+                                            ? it.claimIndex() == finding.what()
+                                            : it.claimIndex() <= finding.what());
+            case STUCK -> findings.deadlockStateNumber().isPresent();
             case GOAL -> findings.isGoalReached(finding.what());
-            case MISTAKE -> findings.failure().isPresent();
+            case MISTAKE -> findings.modelFailure().isPresent();
         };
     }
 
     private Mistake nondeterminismError() {
         return new Mistake(
                 Mistake.Kind.UNSTABLE,
-                Mistake.Site.of(tables.instance().model().type()),
+                Mistake.Site.of(transitionTables.instance().model().type()),
                 "a step or claim returns different results in different cluster processes",
                 "The code may depend on the system time, randomness, a static"
                         + " variable or hash iteration order. Make it depend only on its"
                         + " arguments.");
     }
 
-    private void tick() {
-        limits.check();
-        var census = census();
+    private void pollLimitsAndProgress() {
+        limits.checkLimits();
+        var statistics = searchStatistics();
         context.listener()
                 .on(
                         new Progress.Snapshot(
-                                Progress.Phase.SEARCH, census, census.footprint().memory()));
+                                Progress.Phase.SEARCH,
+                                statistics,
+                                statistics.footprint().memory()));
     }
 
-    private long nanos() {
-        return nanosBefore + System.nanoTime() - startNanos;
+    private long elapsedNanos() {
+        return nanosBeforeResume + System.nanoTime() - startNanos;
     }
 
-    private Census census() {
+    private Census searchStatistics() {
         return new Census(
-                distinct,
-                initial.size() + totals.generated(),
+                distinctStateCount,
+                initialStates.size() + clusterTotals.generatedStateCount(),
                 depth,
-                queued,
-                totals.cells(),
-                Duration.ofNanos(nanos()),
+                queuedStateCount,
+                clusterTotals.actionEvaluationCount(),
+                Duration.ofNanos(elapsedNanos()),
                 Identity.FINGERPRINT,
-                new Footprint(0, 0, 0, MemoryLimit.heap(), totals.bytes()));
+                new Footprint(0, 0, 0, MemoryLimit.usedHeapBytes(), clusterTotals.writtenBytes()));
     }
 
     @Override
-    public SymmetryUse symmetry() {
+    public SymmetryUse symmetryUse() {
         return new SymmetryUse(false, "Symmetry reduction is not supported on a cluster.");
     }
 
     @Override
     public void close() {
-        store.close();
+        levelStore.close();
     }
 }

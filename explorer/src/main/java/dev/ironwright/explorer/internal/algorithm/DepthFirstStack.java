@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.StateSink;
-import dev.ironwright.explorer.search.Worker;
-import dev.ironwright.explorer.store.DepthMap;
 import dev.ironwright.explorer.store.FingerprintSet;
+import dev.ironwright.explorer.store.VisitedDepthMap;
 import dev.ironwright.explorer.store.VisitedSet;
 
 import java.util.ArrayList;
@@ -23,147 +23,158 @@ import java.util.stream.Stream;
 final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseable {
 
     /// The number of the state being expanded; those of its new successors follow.
-    private static final long CURRENT = 0;
+    private static final long CURRENT_STATE_NUMBER = 0;
 
-    private static final long FIRST_SAVED_NUMBER = 1L << 40;
+    private static final long FIRST_SAVED_STATE_NUMBER = 1L << 40;
 
     /// A state on the stack, waiting to be expanded.
     ///
-    /// @param ordinal the index of the transition that reached it, or its index among the
+    /// @param transitionIndex the index of the transition that reached it, or its index among the
     ///   initial states
     @SuppressWarnings("ArrayRecordComponent")
-    private record Entry(int[] state, long fingerprint, int depth, int ordinal) {}
+    private record PendingState(int[] state, long fingerprint, int depth, int transitionIndex) {}
 
     private final int maxDepth;
-    private final FingerprintSet fingerprints = new FingerprintSet();
-    private final VisitedSet visited;
-    private final DepthMap depths = new DepthMap();
-    private final boolean depthLimited;
-    private final ArrayList<Entry> stack = new ArrayList<>();
+    private final FingerprintSet visitedFingerprints = new FingerprintSet();
+    private final VisitedSet visitedStates;
+    private final VisitedDepthMap depthByFingerprint = new VisitedDepthMap();
+    private final boolean isDepthLimited;
+    private final ArrayList<PendingState> pendingStates = new ArrayList<>();
     private final List<List<Integer>> savedPaths = new ArrayList<>();
 
     /// The transition indexes along the path to the current state.
-    private int[] path = new int[64];
+    private int[] pathTransitionIndexes = new int[64];
 
     /// The number of states at each depth.
-    private long[] levels = new long[64];
+    private long[] stateCountByDepth = new long[64];
 
     /// The steps to the new successors of the state being expanded, or the new initial states.
-    private final List<Integer> steps = new ArrayList<>();
+    private final List<Integer> successorTransitions = new ArrayList<>();
 
-    private volatile int depth;
-    private int[] addedState = new int[0];
-    private long addedFingerprint;
-    private volatile long revisitedStates;
-    private volatile long regeneratedStates;
+    private volatile int currentDepth;
+    private int[] lastAddedState = new int[0];
+    private long lastAddedFingerprint;
+    private volatile long revisitedStateCount;
+    private volatile long regeneratedStateCount;
 
     /// @param maxDepth the depth at which states are no longer expanded
     DepthFirstStack(int maxDepth) {
         this.maxDepth = maxDepth;
-        depthLimited = maxDepth < Integer.MAX_VALUE;
-        visited = depthLimited ? depths : fingerprints;
+        isDepthLimited = maxDepth < Integer.MAX_VALUE;
+        visitedStates = isDepthLimited ? depthByFingerprint : visitedFingerprints;
     }
 
     /// Returns the off-heap memory in use, in bytes.
     long offHeapBytes() {
-        return fingerprints.bytes();
+        return visitedFingerprints.memoryBytes();
     }
 
-    VisitedSet visited() {
-        return visited;
+    VisitedSet visitedStates() {
+        return visitedStates;
     }
 
     /// Expands states until the stack is empty or the search is stopped.
-    void expand(Worker worker, BooleanSupplier shouldContinue) {
-        Collections.reverse(stack);
-        while (!stack.isEmpty() && shouldContinue.getAsBoolean()) {
-            var next = stack.removeLast();
-            if (depthLimited && depths.depth(next.fingerprint) < next.depth) {
+    void expandPendingStates(SearchWorker worker, BooleanSupplier shouldContinue) {
+        Collections.reverse(pendingStates);
+        while (!pendingStates.isEmpty() && shouldContinue.getAsBoolean()) {
+            var pendingState = pendingStates.removeLast();
+            if (isDepthLimited
+                    && depthByFingerprint.minDepthOf(pendingState.fingerprint)
+                            < pendingState.depth) {
                 continue; // Already expanded at a smaller depth.
             }
-            descendTo(next);
-            int stackSize = stack.size();
-            long generated = worker.generated();
-            boolean first = !depthLimited || depths.expand(next.fingerprint);
-            worker.expand(next.state, next.fingerprint, CURRENT, this);
-            if (!first) {
-                regeneratedStates = regeneratedStates + worker.generated() - generated;
+            descendTo(pendingState);
+            int stackSize = pendingStates.size();
+            long generatedCountBefore = worker.generatedStateCount();
+            boolean isFirstExpansion =
+                    !isDepthLimited || depthByFingerprint.markExpanded(pendingState.fingerprint);
+            worker.expand(pendingState.state, pendingState.fingerprint, CURRENT_STATE_NUMBER, this);
+            if (!isFirstExpansion) {
+                regeneratedStateCount =
+                        regeneratedStateCount + worker.generatedStateCount() - generatedCountBefore;
             }
-            Collections.reverse(stack.subList(stackSize, stack.size()));
+            Collections.reverse(pendingStates.subList(stackSize, pendingStates.size()));
         }
     }
 
-    private void descendTo(Entry next) {
-        depth = next.depth;
-        if (depth > path.length) {
-            path = Arrays.copyOf(path, 2 * path.length);
+    private void descendTo(PendingState pendingState) {
+        currentDepth = pendingState.depth;
+        if (currentDepth > pathTransitionIndexes.length) {
+            pathTransitionIndexes =
+                    Arrays.copyOf(pathTransitionIndexes, 2 * pathTransitionIndexes.length);
         }
-        path[depth - 1] = next.ordinal;
-        steps.clear();
-        depths.at(depth + 1);
+        pathTransitionIndexes[currentDepth - 1] = pendingState.transitionIndex;
+        successorTransitions.clear();
+        depthByFingerprint.setInsertionDepth(currentDepth + 1);
     }
 
     @Override
-    public boolean isFirst(long fingerprint) {
-        return !depthLimited || depths.before(fingerprint) == 0;
+    public boolean isFirstVisit(long fingerprint) {
+        return !isDepthLimited || depthByFingerprint.previousDepthOf(fingerprint) == 0;
     }
 
     @Override
     public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
-        addedState = Arrays.copyOf(state, slotsInUse);
-        addedFingerprint = fingerprint;
-        return CURRENT + steps.size() + 1;
+        lastAddedState = Arrays.copyOf(state, slotsInUse);
+        lastAddedFingerprint = fingerprint;
+        return CURRENT_STATE_NUMBER + successorTransitions.size() + 1;
     }
 
     @Override
-    public void reachedFrom(long from, int ordinal) {
-        push(ordinal, depth + 1);
+    public void recordPredecessor(long predecessorNumber, int transitionIndex) {
+        pushLastAddedState(transitionIndex, currentDepth + 1);
     }
 
     /// Marks the most recently added state as the initial state with the given index.
-    void initial(int ordinal) {
-        push(ordinal, 1);
+    void pushAsInitialState(int initialStateIndex) {
+        pushLastAddedState(initialStateIndex, 1);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
-    private void push(int ordinal, int stateDepth) {
-        steps.add(ordinal);
-        if (stateDepth >= levels.length) {
-            levels = Arrays.copyOf(levels, 2 * levels.length);
+    private void pushLastAddedState(int transitionIndex, int stateDepth) {
+        successorTransitions.add(transitionIndex);
+        if (stateDepth >= stateCountByDepth.length) {
+            stateCountByDepth = Arrays.copyOf(stateCountByDepth, 2 * stateCountByDepth.length);
         }
-        levels[stateDepth]++;
-        int before = depthLimited ? depths.before(addedFingerprint) : 0;
-        if (before > 0) {
-            levels[before]--;
-            revisitedStates = revisitedStates + 1;
+        stateCountByDepth[stateDepth]++;
+        int previousDepth =
+                isDepthLimited ? depthByFingerprint.previousDepthOf(lastAddedFingerprint) : 0;
+        if (previousDepth > 0) {
+            stateCountByDepth[previousDepth]--;
+            revisitedStateCount = revisitedStateCount + 1;
         }
         if (stateDepth < maxDepth) {
-            stack.add(new Entry(addedState, addedFingerprint, stateDepth, ordinal));
+            pendingStates.add(
+                    new PendingState(
+                            lastAddedState, lastAddedFingerprint, stateDepth, transitionIndex));
         }
     }
 
     /// Saves the path to a state, and returns a number that stays valid as the search
     /// continues.
-    long keep(long number) {
-        savedPaths.add(of(number));
-        return FIRST_SAVED_NUMBER + savedPaths.size() - 1;
+    long savePathTo(long stateNumber) {
+        savedPaths.add(transitionIndexesTo(stateNumber));
+        return FIRST_SAVED_STATE_NUMBER + savedPaths.size() - 1;
     }
 
     @Override
-    public List<Integer> of(long number) {
-        if (number >= FIRST_SAVED_NUMBER) {
-            return savedPaths.get((int) (number - FIRST_SAVED_NUMBER));
+    public List<Integer> transitionIndexesTo(long stateNumber) {
+        if (stateNumber >= FIRST_SAVED_STATE_NUMBER) {
+            return savedPaths.get((int) (stateNumber - FIRST_SAVED_STATE_NUMBER));
         }
-        var ordinals = IntStream.of(path).limit(depth).boxed();
-        var last = number == CURRENT ? List.<Integer>of() : List.of(steps.get((int) number - 1));
-        return Stream.concat(ordinals, last.stream()).toList();
+        var transitionIndexes = IntStream.of(pathTransitionIndexes).limit(currentDepth).boxed();
+        var lastTransition =
+                stateNumber == CURRENT_STATE_NUMBER
+                        ? List.<Integer>of()
+                        : List.of(successorTransitions.get((int) stateNumber - 1));
+        return Stream.concat(transitionIndexes, lastTransition.stream()).toList();
     }
 
     /// Returns the depth of the deepest state, which is exact if a depth-limited search ran to
     /// completion.
-    int deepest() {
-        int deepestLevel = levels.length - 1;
-        while (deepestLevel > 0 && levels[deepestLevel] == 0) {
+    int maxDepthReached() {
+        int deepestLevel = stateCountByDepth.length - 1;
+        while (deepestLevel > 0 && stateCountByDepth[deepestLevel] == 0) {
             deepestLevel--;
         }
         return deepestLevel;
@@ -171,26 +182,28 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
 
     /// Returns true if the depth limit left some states unexpanded.
     boolean hitDepthLimit() {
-        return depthLimited && maxDepth < levels.length && levels[maxDepth] > 0;
+        return isDepthLimited
+                && maxDepth < stateCountByDepth.length
+                && stateCountByDepth[maxDepth] > 0;
     }
 
-    int waiting() {
-        return stack.size();
+    int pendingStateCount() {
+        return pendingStates.size();
     }
 
     /// Returns the number of states revisited by a shorter path.
-    long revisited() {
-        return revisitedStates;
+    long revisitedStateCount() {
+        return revisitedStateCount;
     }
 
     /// Returns the number of successors generated by repeated expansions.
-    long regenerated() {
-        return regeneratedStates;
+    long regeneratedStateCount() {
+        return regeneratedStateCount;
     }
 
     @Override
     public void close() {
-        fingerprints.close();
-        depths.close();
+        visitedFingerprints.close();
+        depthByFingerprint.close();
     }
 }

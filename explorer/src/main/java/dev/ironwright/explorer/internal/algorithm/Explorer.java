@@ -24,20 +24,22 @@ public final class Explorer {
     /// Model code runs on worker threads. An error in it yields `Verdict.Failed`, not an
     /// exception.
     ///
-    /// @param tables the transition tables, shared with the monitor
+    /// @param transitionTables the transition tables, shared with the monitor
     /// @param listener receives progress reports on the calling thread
     @CheckReturnValue
     public static Report explore(
-            Tables tables,
-            Monitor monitor,
+            Tables transitionTables,
+            Monitor claimMonitor,
             Plan plan,
             Control control,
             Progress.Listener listener) {
         // Monitors that observe single states, such as that of an estimate, need an explicit
         // search.
-        boolean fallBackToExplicit = plan.order() == Order.SYMBOLIC && !monitor.supportsQueries();
+        boolean fallBackToExplicit =
+                plan.order() == Order.SYMBOLIC && !claimMonitor.supportsQueries();
         var effectivePlan = fallBackToExplicit ? plan.withOrder(Order.BREADTH_FIRST) : plan;
-        var context = new SearchContext(tables, monitor, effectivePlan, control, listener);
+        var context =
+                new SearchContext(transitionTables, claimMonitor, effectivePlan, control, listener);
         var report = new PartialOrderStrategy(context).explore();
         listener.on(new Progress.Ended(report));
         return report;
@@ -48,16 +50,16 @@ public final class Explorer {
     /// Levels are written to the plan's checkpoint folder, which all processes must be able to
     /// access, or else to a local temporary folder.
     @CheckReturnValue
-    public static Report exploreOn(
+    public static Report exploreOnCluster(
             Cluster cluster,
-            Tables tables,
-            Monitor monitor,
+            Tables transitionTables,
+            Monitor claimMonitor,
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var context = new SearchContext(tables, monitor, plan, control, listener);
+        var context = new SearchContext(transitionTables, claimMonitor, plan, control, listener);
         var search = new ClusterSearch(context, cluster);
-        var report = new PartialOrderStrategy(context).run(search, PartialOrderUse.NONE);
+        var report = new PartialOrderStrategy(context).runAndReport(search, PartialOrderUse.NONE);
         listener.on(new Progress.Ended(report));
         return report;
     }

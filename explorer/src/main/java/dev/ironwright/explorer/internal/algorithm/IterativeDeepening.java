@@ -13,27 +13,27 @@ import java.util.Map;
 /// Counterexamples are shortest, at the cost of expanding each level once per deeper level.
 record IterativeDeepening(SearchContext context) implements SearchAlgorithm {
 
-    private static final Duration MIN_TIME = Duration.ofMillis(1);
+    private static final Duration MIN_ITERATION_TIME = Duration.ofMillis(1);
 
     @Override
-    public Exploration run() {
+    public SearchResult run() {
         long startNanos = System.nanoTime();
-        Map<String, Trace> goals = new LinkedHashMap<>();
-        for (int depth = 1; ; depth++) {
+        Map<String, Trace> goalTraces = new LinkedHashMap<>();
+        for (int depthLimit = 1; ; depthLimit++) {
             var remainingTime = context.plan().maxTime().minusNanos(System.nanoTime() - startNanos);
             var iterationPlan =
                     context.plan()
-                            .withMaxDepth(depth)
+                            .withMaxDepth(depthLimit)
                             .withMaxTime(
-                                    remainingTime.compareTo(MIN_TIME) < 0
-                                            ? MIN_TIME
+                                    remainingTime.compareTo(MIN_ITERATION_TIME) < 0
+                                            ? MIN_ITERATION_TIME
                                             : remainingTime);
-            var search = new DepthFirst(context.withPlan(iterationPlan)).run();
-            var cumulativeResult = search.after(goals, depth - 1);
-            if (!search.stoppedOnlyByDepth() || depth == context.plan().maxDepth()) {
+            var iterationResult = new DepthFirstSearch(context.withPlan(iterationPlan)).run();
+            var cumulativeResult = iterationResult.mergedWithEarlier(goalTraces, depthLimit - 1);
+            if (!iterationResult.stoppedOnlyByDepth() || depthLimit == context.plan().maxDepth()) {
                 return cumulativeResult;
             }
-            goals = cumulativeResult.goals();
+            goalTraces = cumulativeResult.goalTraces();
         }
     }
 

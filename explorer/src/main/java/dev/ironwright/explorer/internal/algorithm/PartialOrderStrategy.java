@@ -14,10 +14,10 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
+import dev.ironwright.explorer.partialorder.PartialOrderReducer;
+import dev.ironwright.explorer.partialorder.PartialOrderReducer.AnalysisLimits;
+import dev.ironwright.explorer.partialorder.PartialOrderReducer.DependencyAnalysisException;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
-import dev.ironwright.explorer.partialorder.Reduction;
-import dev.ironwright.explorer.partialorder.Reduction.Effort;
-import dev.ironwright.explorer.partialorder.Reduction.LearningException;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -32,36 +32,36 @@ import java.util.function.Function;
 final class PartialOrderStrategy {
 
     /// The state limit of the unreduced search for a shortest counterexample.
-    private static final long MAX_SHORTENING_STATES = 1 << 22;
+    private static final long MAX_STATES_FOR_SHORTEST_TRACE = 1 << 22;
 
     /// The state limit of the trial.
     private static final long MAX_TRIAL_STATES = 1 << 18;
 
     /// The minimum reduction factor that justifies a restart.
-    private static final double MIN_GAIN = 2;
+    private static final double MIN_REDUCTION_FACTOR = 2;
 
-    private static final PartialOrderUse REDUCED =
+    private static final PartialOrderUse REDUCED_STATUS =
             new PartialOrderUse(true, "Partial-order reduction pruned redundant interleavings.");
 
-    private static final PartialOrderUse NOTHING_PRUNED =
+    private static final PartialOrderUse NOTHING_PRUNED_STATUS =
             new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final Stopwatch stopwatch = Stopwatch.createStarted();
     private SearchContext context;
-    private boolean needsTables;
-    private Map<String, Trace> goals = Map.of();
-    private PartialOrderUse trialResult = PartialOrderUse.NONE;
+    private boolean mustRerunWithInterning;
+    private Map<String, Trace> goalTraces = Map.of();
+    private PartialOrderUse statusFromTrial = PartialOrderUse.NONE;
 
     PartialOrderStrategy(SearchContext context) {
-        tables = context.tables();
+        transitionTables = context.transitionTables();
         this.context = context;
     }
 
     Report explore() {
         var plan = context.plan();
         var report = exploreOnce();
-        if (!needsTables) {
+        if (!mustRerunWithInterning) {
             return report;
         }
         context = context.withPlan(plan.withOptimizations(Optimizations.TABLES));
@@ -70,32 +70,34 @@ final class PartialOrderStrategy {
 
     private Report exploreOnce() {
         return switch (context.plan().partialOrder()) {
-            case OFF -> unreduced(context.plan(), PartialOrderUse.NONE);
+            case OFF -> exploreUnreduced(context.plan(), PartialOrderUse.NONE);
             case AUTO ->
-                    obstacle().isPresent()
-                            ? unreduced(context.plan(), PartialOrderUse.NONE)
-                            : auto();
-            case ON -> reduced();
+                    whyReductionUnsupported().isPresent()
+                            ? exploreUnreduced(context.plan(), PartialOrderUse.NONE)
+                            : exploreAdaptively();
+            case ON -> exploreReducedIfSupported();
         };
     }
 
-    private Report reduced() {
-        var reason = obstacle();
-        if (reason.isEmpty()) {
+    private Report exploreReducedIfSupported() {
+        var unsupportedReason = whyReductionUnsupported();
+        if (unsupportedReason.isEmpty()) {
             try {
-                return reduced(context.monitor().visibilityAnalysis().orElseThrow());
-            } catch (LearningException e) {
-                reason = Optional.of(String.valueOf(e.getMessage()));
+                return exploreReduced(context.claimMonitor().visibilityAnalysis().orElseThrow());
+            } catch (DependencyAnalysisException e) {
+                unsupportedReason = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        return unreduced(context.plan(), new PartialOrderUse(false, asSentence(reason.get())));
+        return exploreUnreduced(
+                context.plan(),
+                new PartialOrderUse(false, explainNoReduction(unsupportedReason.get())));
     }
 
-    private static String asSentence(String reason) {
+    private static String explainNoReduction(String reason) {
         return "All interleavings are explored, because " + reason + ".";
     }
 
-    private Optional<String> obstacle() {
+    private Optional<String> whyReductionUnsupported() {
         if (context.plan().maxDepth() < Integer.MAX_VALUE) {
             return Optional.of("partial-order reduction does not preserve depth limits");
         }
@@ -115,51 +117,58 @@ final class PartialOrderStrategy {
             return Optional.of("symmetry reduction is on");
         }
         if (context.plan().deadlock()
-                && PartialOrderSupport.lossCanEndDeadlock(tables.instance())) {
+                && PartialOrderSupport.lossCanEndDeadlock(transitionTables.instance())) {
             return Optional.of("the loss of a packet could hide a deadlock");
         }
-        return context.monitor().visibilityAnalysis().isEmpty()
+        return context.claimMonitor().visibilityAnalysis().isEmpty()
                 ? Optional.of("the checked property may depend on every step")
-                : PartialOrderSupport.obstacle(tables.instance());
+                : PartialOrderSupport.whyUnsupported(transitionTables.instance());
     }
 
     /// Runs the search with partial-order reduction, and repeats it until it discovers no new
     /// host state or packet. A counterexample from any iteration is valid.
-    private Report reduced(Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
-        var reduction = new Reduction(tables, Effort.DEFAULT, visibilityAnalysis);
+    private Report exploreReduced(Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
+        var reduction =
+                new PartialOrderReducer(
+                        transitionTables, AnalysisLimits.DEFAULT, visibilityAnalysis);
         while (true) {
             var reducedReport =
-                    run(
-                            breadthFirst(
+                    runAndReport(
+                            newBreadthFirstSearch(
                                     context.plan(),
-                                    new StateReduction.ByPartialOrder(reduction, tables)),
-                            REDUCED);
-            if (!reduction.used()) {
-                return reducedReport.withPartialOrder(NOTHING_PRUNED);
+                                    new StateReduction.ReductionByPartialOrder(
+                                            reduction, transitionTables)),
+                            REDUCED_STATUS);
+            if (!reduction.hasPruned()) {
+                return reducedReport.withPartialOrder(NOTHING_PRUNED_STATUS);
             }
-            var trace = reducedReport.verdict().counterexample();
-            if (trace.isPresent()) {
-                return shortest(trace.get(), reducedReport).orElse(reducedReport);
+            var counterexample = reducedReport.verdict().counterexample();
+            if (counterexample.isPresent()) {
+                return findShortestCounterexample(counterexample.get(), reducedReport)
+                        .orElse(reducedReport);
             }
             boolean stoppedAtLimit = reducedReport.verdict() instanceof Verdict.HoldsWithin;
             if (stoppedAtLimit
                     || reducedReport.verdict() instanceof Verdict.Failed
-                    || !reduction.hasGrown()) {
+                    || !reduction.takeGraphGrownFlag()) {
                 return reducedReport;
             }
         }
     }
 
     /// Searches for a shorter counterexample without the reduction, up to a state limit.
-    private Optional<Report> shortest(Trace trace, Report reducedReport) {
+    private Optional<Report> findShortestCounterexample(
+            Trace counterexample, Report reducedReport) {
         if (context.control().stopped()) {
             return Optional.empty();
         }
         var unreducedPlan =
                 context.plan()
-                        .withMaxDepth(trace.transitions().size() + 2)
-                        .withMaxStates(Math.min(context.plan().maxStates(), MAX_SHORTENING_STATES));
-        var unreducedReport = unreduced(unreducedPlan, PartialOrderUse.NONE);
+                        .withMaxDepth(counterexample.transitions().size() + 2)
+                        .withMaxStates(
+                                Math.min(
+                                        context.plan().maxStates(), MAX_STATES_FOR_SHORTEST_TRACE));
+        var unreducedReport = exploreUnreduced(unreducedPlan, PartialOrderUse.NONE);
         if (unreducedReport.verdict() instanceof Verdict.HoldsWithin) {
             return Optional.of(
                     reducedReport.withPartialOrder(
@@ -178,14 +187,19 @@ final class PartialOrderStrategy {
 
     /// Starts without the reduction, and restarts with it if the search is large and would
     /// benefit.
-    private Report auto() {
-        var restartable =
+    private Report exploreAdaptively() {
+        var restartableReduction =
                 new RestartableReduction(
-                        StateReduction.of(context), context.plan().many(), this::isWorthwhile);
-        var report = run(breadthFirst(context.plan(), restartable), PartialOrderUse.NONE);
-        return restartable.restartRequested()
-                ? withCompleteDepth(report.census().depth(), reduced())
-                : report.withPartialOrder(trialResult);
+                        StateReduction.of(context),
+                        context.plan().many(),
+                        this::isReductionWorthwhile);
+        var report =
+                runAndReport(
+                        newBreadthFirstSearch(context.plan(), restartableReduction),
+                        PartialOrderUse.NONE);
+        return restartableReduction.isRestartRequested()
+                ? withCompleteDepth(report.census().depth(), exploreReducedIfSupported())
+                : report.withPartialOrder(statusFromTrial);
     }
 
     /// Returns the report of a search that stopped at a limit, with its verified depth raised
@@ -193,83 +207,93 @@ final class PartialOrderStrategy {
     /// up to that depth.
     private static Report withCompleteDepth(int completeDepth, Report incompleteReport) {
         return incompleteReport.verdict()
-                                instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
+                                instanceof
+                                Verdict.HoldsWithin(var limit, int depth, var unreachedGoals)
                         && depth < completeDepth
                 ? incompleteReport.withVerdict(
-                        new Verdict.HoldsWithin(limit, completeDepth, unreached))
+                        new Verdict.HoldsWithin(limit, completeDepth, unreachedGoals))
                 : incompleteReport;
     }
 
     /// Returns true if partial-order reduction at least halves the number of states in a trial
     /// search.
     ///
-    /// @param counts the state counts of the unreduced search, by depth
-    private boolean isWorthwhile(List<Long> counts) {
+    /// @param unreducedStateCounts the state counts of the unreduced search, by depth
+    private boolean isReductionWorthwhile(List<Long> unreducedStateCounts) {
         var reduction =
-                new Reduction(
-                        tables,
-                        Effort.DEFAULT,
-                        context.monitor().visibilityAnalysis().orElseThrow());
-        var trial =
+                new PartialOrderReducer(
+                        transitionTables,
+                        AnalysisLimits.DEFAULT,
+                        context.claimMonitor().visibilityAnalysis().orElseThrow());
+        var trialReduction =
                 new RestartableReduction(
-                        new StateReduction.ByPartialOrder(reduction, tables),
+                        new StateReduction.ReductionByPartialOrder(reduction, transitionTables),
                         Long.MAX_VALUE,
                         _ -> false);
         try {
             var _ =
-                    run(
-                            breadthFirst(context.plan().withMaxStates(MAX_TRIAL_STATES), trial),
+                    runAndReport(
+                            newBreadthFirstSearch(
+                                    context.plan().withMaxStates(MAX_TRIAL_STATES), trialReduction),
                             PartialOrderUse.NONE);
-        } catch (LearningException e) {
-            trialResult = new PartialOrderUse(false, asSentence(String.valueOf(e.getMessage())));
+        } catch (DependencyAnalysisException e) {
+            statusFromTrial =
+                    new PartialOrderUse(false, explainNoReduction(String.valueOf(e.getMessage())));
             return false;
         }
-        int level = Math.min(counts.size(), trial.counts().size()) - 1;
-        if (level < 0) {
+        int lastCommonLevel =
+                Math.min(unreducedStateCounts.size(), trialReduction.cumulativeStateCounts().size())
+                        - 1;
+        if (lastCommonLevel < 0) {
             return false; // A limit ended the trial among the initial states.
         }
-        double factor = counts.get(level) / (double) trial.counts().get(level);
+        double reductionFactor =
+                unreducedStateCounts.get(lastCommonLevel)
+                        / (double) trialReduction.cumulativeStateCounts().get(lastCommonLevel);
         var reason =
                 "partial-order reduction shrinks the state space only by a factor of %.1f"
-                        .formatted(factor);
-        trialResult = new PartialOrderUse(false, asSentence(reason));
-        return factor >= MIN_GAIN;
+                        .formatted(reductionFactor);
+        statusFromTrial = new PartialOrderUse(false, explainNoReduction(reason));
+        return reductionFactor >= MIN_REDUCTION_FACTOR;
     }
 
-    private Report unreduced(Plan searchPlan, PartialOrderUse partialOrderUse) {
-        return run(SearchAlgorithm.of(withRemainingTime(searchPlan)), partialOrderUse);
+    private Report exploreUnreduced(Plan searchPlan, PartialOrderUse partialOrderUse) {
+        return runAndReport(SearchAlgorithm.of(withRemainingTime(searchPlan)), partialOrderUse);
     }
 
     /// Returns a task that repeats a finished search with every action result cached, so that
     /// all results can be listed afterwards. The task does nothing if the finished search
     /// never bypassed the cache.
-    private static Runnable repetition(SearchContext context, Exploration finishedSearch) {
-        if (!finishedSearch.usedDirect()) {
+    private static Runnable newCachingRerunTask(
+            SearchContext context, SearchResult finishedSearch) {
+        if (!finishedSearch.bypassedTransitionCache()) {
             return () -> {};
         }
-        long states =
-                finishedSearch.stoppedEarly() ? finishedSearch.census().distinct() : Long.MAX_VALUE;
+        long stateLimit =
+                finishedSearch.stoppedEarly()
+                        ? finishedSearch.searchStatistics().distinct()
+                        : Long.MAX_VALUE;
         var plan =
                 context.plan()
                         .withOptimizations(Optimizations.TABLES)
-                        .withMaxStates(states)
+                        .withMaxStates(stateLimit)
                         .withMaxTime(Plan.Limits.NONE.time());
         var repeatContext =
                 new SearchContext(
-                        context.tables(),
-                        context.monitor(),
+                        context.transitionTables(),
+                        context.claimMonitor(),
                         plan,
                         new Control(),
                         Progress.Listener.SILENT);
         return () -> {
-            try (var search = new BreadthFirst(repeatContext)) {
+            try (var search = new BreadthFirstSearch(repeatContext)) {
                 var _ = search.run();
             }
         };
     }
 
-    private BreadthFirst breadthFirst(Plan searchPlan, StateReduction reduction) {
-        return new BreadthFirst(withRemainingTime(searchPlan), reduction);
+    private BreadthFirstSearch newBreadthFirstSearch(Plan searchPlan, StateReduction reduction) {
+        return new BreadthFirstSearch(withRemainingTime(searchPlan), reduction);
     }
 
     /// Returns the context of one of the searches, which share the time limit.
@@ -283,27 +307,28 @@ final class PartialOrderStrategy {
     }
 
     /// Runs a search and builds its report.
-    Report run(SearchAlgorithm algorithm, PartialOrderUse partialOrderUse) {
+    Report runAndReport(SearchAlgorithm algorithm, PartialOrderUse partialOrderUse) {
         try (var search = algorithm) {
             // The monitor reports each goal only once, so carry goals over between searches.
-            var exploration = search.run().after(goals, 0);
-            exploration.stopSimplifyingIf(this::isOverdue);
-            goals = exploration.goals();
-            needsTables |= search.needsTables();
+            var searchResult = search.run().mergedWithEarlier(goalTraces, 0);
+            searchResult.stopSimplifyingIf(this::isOverdue);
+            goalTraces = searchResult.goalTraces();
+            mustRerunWithInterning |= search.mustRerunWithInterning();
             context.listener().on(new Progress.Began(Progress.Phase.TRACE));
-            var verdict = exploration.verdict();
+            var verdict = searchResult.verdict();
             return new Report(
-                    tables.instance(),
+                    transitionTables.instance(),
                     context.plan(),
                     verdict,
-                    exploration.census(),
+                    searchResult.searchStatistics(),
                     new Report.Reached(
-                            exploration.coverage(),
-                            goals,
-                            exploration.cells(repetition(context, exploration)),
-                            exploration.crashes()),
+                            searchResult.coverage(),
+                            goalTraces,
+                            searchResult.reachedActionResults(
+                                    newCachingRerunTask(context, searchResult)),
+                            searchResult.reachedCrashes()),
                     new Report.Manner(
-                            search.symmetry(), partialOrderUse, exploration.remarks(verdict)));
+                            search.symmetryUse(), partialOrderUse, searchResult.remarks(verdict)));
         }
     }
 }

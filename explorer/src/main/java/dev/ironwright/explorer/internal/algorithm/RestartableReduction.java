@@ -1,11 +1,11 @@
 package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.SymmetryUse;
-import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
-import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.SearchFindings;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -18,88 +18,95 @@ import java.util.function.Predicate;
 final class RestartableReduction implements StateReduction {
 
     private final StateReduction delegate;
-    private final long threshold;
-    private final Predicate<List<Long>> worthRestarting;
-    private final List<Long> counts = new ArrayList<>();
+    private final long stateCountThreshold;
+    private final Predicate<List<Long>> isWorthRestarting;
+    private final List<Long> cumulativeStateCounts = new ArrayList<>();
     private boolean restartDecided;
     private boolean restartRequested;
 
-    /// @param worthRestarting decides whether to restart; called once, with the cumulative
+    /// @param isWorthRestarting decides whether to restart; called once, with the cumulative
     ///   state count of each level
     RestartableReduction(
-            StateReduction delegate, long threshold, Predicate<List<Long>> worthRestarting) {
+            StateReduction delegate,
+            long stateCountThreshold,
+            Predicate<List<Long>> isWorthRestarting) {
         this.delegate = delegate;
-        this.threshold = threshold;
-        this.worthRestarting = worthRestarting;
+        this.stateCountThreshold = stateCountThreshold;
+        this.isWorthRestarting = isWorthRestarting;
     }
 
     @Override
-    public boolean shouldRestart(long distinct) {
-        counts.add(distinct);
-        if (!restartDecided && distinct >= threshold) {
+    public boolean shouldRestart(long distinctStateCount) {
+        cumulativeStateCounts.add(distinctStateCount);
+        if (!restartDecided && distinctStateCount >= stateCountThreshold) {
             restartDecided = true;
-            restartRequested = worthRestarting.test(List.copyOf(counts));
+            restartRequested = isWorthRestarting.test(List.copyOf(cumulativeStateCounts));
         }
         return restartRequested;
     }
 
     /// Returns true if the search was aborted for a restart.
-    boolean restartRequested() {
+    boolean isRestartRequested() {
         return restartRequested;
     }
 
     /// Returns the cumulative number of states at each level.
-    List<Long> counts() {
-        return List.copyOf(counts);
+    List<Long> cumulativeStateCounts() {
+        return List.copyOf(cumulativeStateCounts);
     }
 
     @Override
-    public Worker worker(Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
-        return delegate.worker(monitor, visited, findings, deadlock);
+    public SearchWorker newWorker(
+            Monitor claimMonitor,
+            VisitedSet visitedStates,
+            SearchFindings findings,
+            boolean checksDeadlock) {
+        return delegate.newWorker(claimMonitor, visitedStates, findings, checksDeadlock);
     }
 
     @Override
-    public long key(int[] state, Tables tables) {
-        return delegate.key(state, tables);
+    public long visitedSetKey(int[] state, Tables transitionTables) {
+        return delegate.visitedSetKey(state, transitionTables);
     }
 
     @Override
-    public boolean needsIds() {
-        return delegate.needsIds();
+    public boolean needsInternedValues() {
+        return delegate.needsInternedValues();
     }
 
     @Override
-    public long bytes() {
-        return delegate.bytes();
+    public long heapBytes() {
+        return delegate.heapBytes();
     }
 
     @Override
-    public int[] representative(int[] state) {
-        return delegate.representative(state);
+    public int[] representativeState(int[] state) {
+        return delegate.representativeState(state);
     }
 
     @Override
-    public void begin(List<int[]> initial) {
-        delegate.begin(initial);
+    public void validateInitialStates(List<int[]> initialStates) {
+        delegate.validateInitialStates(initialStates);
     }
 
     @Override
-    public void verify() {
-        delegate.verify();
+    public void verifyAssumptions() {
+        delegate.verifyAssumptions();
     }
 
     @Override
-    public SymmetryUse use() {
-        return delegate.use();
+    public SymmetryUse symmetryUse() {
+        return delegate.symmetryUse();
     }
 
     @Override
-    public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-        return delegate.paths(predecessorLookup, initial);
+    public PathBuilder newPathBuilder(
+            PredecessorLookup predecessorLookup, List<int[]> initialStates) {
+        return delegate.newPathBuilder(predecessorLookup, initialStates);
     }
 
     @Override
-    public int completeLevels(int levels) {
-        return delegate.completeLevels(levels);
+    public int completeLevelCount(int finishedLevelCount) {
+        return delegate.completeLevelCount(finishedLevelCount);
     }
 }

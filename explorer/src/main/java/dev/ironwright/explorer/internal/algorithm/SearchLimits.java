@@ -16,50 +16,51 @@ final class SearchLimits {
     private static final int GRACE_POLLS = 5;
 
     private final SearchContext context;
-    private final LongSupplier distinct;
+    private final LongSupplier distinctStateCount;
     private final LongSupplier offHeapBytes;
-    private final MemoryLimit memory;
+    private final MemoryLimit memoryLimit;
     private final long startNanos = System.nanoTime();
     private volatile Optional<Limit> reachedLimit = Optional.empty();
     private final AtomicInteger overduePolls = new AtomicInteger();
 
-    /// @param distinct supplies the number of states found
+    /// @param distinctStateCount supplies the number of states found
     /// @param offHeapBytes supplies the off-heap memory in use, in bytes
-    SearchLimits(SearchContext context, LongSupplier distinct, LongSupplier offHeapBytes) {
+    SearchLimits(
+            SearchContext context, LongSupplier distinctStateCount, LongSupplier offHeapBytes) {
         this.context = context;
-        this.distinct = distinct;
+        this.distinctStateCount = distinctStateCount;
         this.offHeapBytes = offHeapBytes;
-        memory = new MemoryLimit(context.plan().storage().memory());
+        memoryLimit = new MemoryLimit(context.plan().storage().memory());
     }
 
     /// Returns the limit that stopped the search, if any.
-    Optional<Limit> reached() {
+    Optional<Limit> reachedLimit() {
         return reachedLimit;
     }
 
-    void reach(Limit limit) {
+    void markReached(Limit limit) {
         reachedLimit = Optional.of(limit);
     }
 
     /// Clears a limit that did not prevent the current level from being completed.
-    void clear() {
+    void clearReachedLimit() {
         reachedLimit = Optional.empty();
     }
 
     /// Returns true if a limit prevents the level at this depth from being expanded.
-    boolean stopBefore(int depth) {
+    boolean shouldStopBeforeLevel(int depth) {
         if (depth >= context.plan().maxDepth()) {
-            reach(Limit.DEPTH);
+            markReached(Limit.DEPTH);
         } else {
-            check();
+            checkLimits();
         }
         return reachedLimit.isPresent();
     }
 
     /// Records the first limit that is exceeded.
-    void check() {
+    void checkLimits() {
         if (reachedLimit.isEmpty()) {
-            exceeded().ifPresent(this::reach);
+            findExceededLimit().ifPresent(this::markReached);
         }
     }
 
@@ -68,7 +69,7 @@ final class SearchLimits {
     /// can make arbitrarily long. Requires regular calls of [#poll].
     void enforceDuring(Runnable search) {
         var result =
-                context.tables()
+                context.transitionTables()
                         .invoker()
                         .runUnless(
                                 () -> overduePolls.get() >= GRACE_POLLS,
@@ -77,7 +78,7 @@ final class SearchLimits {
                                     return true;
                                 });
         if (result.isEmpty()) {
-            check();
+            checkLimits();
             assert reachedLimit.isPresent() : "an aborted search would count as complete";
         }
     }
@@ -85,7 +86,7 @@ final class SearchLimits {
     /// Checks the time limit and cancellation, on the thread that waits for the workers.
     void poll() {
         if (context.control().stopped() || isOutOfTime()) {
-            check();
+            checkLimits();
             overduePolls.incrementAndGet();
         }
     }
@@ -94,17 +95,17 @@ final class SearchLimits {
         return System.nanoTime() - startNanos > context.plan().maxTime().toNanos();
     }
 
-    private Optional<Limit> exceeded() {
+    private Optional<Limit> findExceededLimit() {
         if (context.control().stopped()) {
             return Optional.of(Limit.CANCELLED);
         }
-        if (distinct.getAsLong() >= context.plan().maxStates()) {
+        if (distinctStateCount.getAsLong() >= context.plan().maxStates()) {
             return Optional.of(Limit.STATES);
         }
         if (isOutOfTime()) {
             return Optional.of(Limit.TIME);
         }
-        return memory.exceeded(offHeapBytes.getAsLong())
+        return memoryLimit.isExceeded(offHeapBytes.getAsLong())
                 ? Optional.of(Limit.MEMORY)
                 : Optional.empty();
     }

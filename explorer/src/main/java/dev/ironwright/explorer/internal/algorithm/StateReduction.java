@@ -3,17 +3,17 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
-import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
-import dev.ironwright.explorer.internal.trace.ReducedPaths;
-import dev.ironwright.explorer.partialorder.Reduction;
-import dev.ironwright.explorer.search.ExactWorker;
-import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
+import dev.ironwright.explorer.partialorder.PartialOrderReducer;
+import dev.ironwright.explorer.search.ExactKeyWorker;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.PartialOrderWorker;
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.SearchFindings;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.SymmetryWorker;
-import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.Symmetry;
@@ -31,225 +31,276 @@ interface StateReduction {
     /// Returns the strategy for a plan. Symmetry reduction requires the model to declare a
     /// symmetry.
     static StateReduction of(SearchContext context) {
-        var tables = context.tables();
+        var transitionTables = context.transitionTables();
         var plan = context.plan();
-        var tree =
+        var exactStateTree =
                 plan.storage().identity() == Identity.EXACT
-                        ? Optional.of(new StateTree(tables.width()))
+                        ? Optional.of(new StateTree(transitionTables.width()))
                         : Optional.<StateTree>empty();
-        boolean hasSymmetry = !tables.instance().setup().symmetries().isEmpty();
+        boolean hasSymmetry = !transitionTables.instance().setup().symmetries().isEmpty();
         if (plan.symmetry() == Plan.Symmetry.ON && hasSymmetry) {
-            return BySymmetry.of(tables, context.monitor(), tree);
+            return SymmetryReduction.of(transitionTables, context.claimMonitor(), exactStateTree);
         }
-        return tree.<StateReduction>map(it -> new Exact(it, tables)).orElse(new Unreduced(tables));
+        return exactStateTree
+                .<StateReduction>map(it -> new ExactComparison(it, transitionTables))
+                .orElse(new Unreduced(transitionTables));
     }
 
-    Worker worker(Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock);
+    SearchWorker newWorker(
+            Monitor claimMonitor,
+            VisitedSet visitedStates,
+            SearchFindings findings,
+            boolean checksDeadlock);
 
     /// Returns the state's key in the visited set.
-    default long key(int[] state, Tables tables) {
-        return tables.fingerprint(state);
+    default long visitedSetKey(int[] state, Tables transitionTables) {
+        return transitionTables.fingerprint(state);
     }
 
     /// Returns the heap memory in use, in bytes.
-    default long bytes() {
+    default long heapBytes() {
         return 0;
     }
 
     /// Returns true if the workers need an id for every value and channel content of a state.
-    default boolean needsIds() {
+    default boolean needsInternedValues() {
         return true;
     }
 
     /// Returns the state to store instead of the given one.
-    int[] representative(int[] state);
+    int[] representativeState(int[] state);
 
     /// Validates the initial states before the search starts.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if they are not closed under the
     ///   symmetry
-    default void begin(List<int[]> initial) {}
+    default void validateInitialStates(List<int[]> initialStates) {}
 
     /// Checks the reduction's assumptions against the steps reached since the last call.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if the model violates them
-    default void verify() {}
+    default void verifyAssumptions() {}
 
-    Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial);
+    PathBuilder newPathBuilder(PredecessorLookup predecessorLookup, List<int[]> initialStates);
 
     /// Returns how many of the finished levels cover all executions of their length.
-    default int completeLevels(int levels) {
-        return levels;
+    default int completeLevelCount(int finishedLevelCount) {
+        return finishedLevelCount;
     }
 
     /// Called before each level. Returns true to abort, so that the search can restart with
     /// another reduction.
-    default boolean shouldRestart(long distinct) {
+    default boolean shouldRestart(long distinctStateCount) {
         return false;
     }
 
     /// Reports whether symmetry reduction was used.
-    default SymmetryUse use() {
+    default SymmetryUse symmetryUse() {
         return SymmetryUse.NONE;
     }
 
     /// No reduction: every state is stored, and identified by its fingerprint.
-    record Unreduced(Tables tables) implements StateReduction {
+    record Unreduced(Tables transitionTables) implements StateReduction {
         @Override
-        public boolean needsIds() {
+        public boolean needsInternedValues() {
             return false;
         }
 
         @Override
-        public Worker worker(
-                Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
-            return new Worker(tables, monitor, visited, findings, deadlock);
+        public SearchWorker newWorker(
+                Monitor claimMonitor,
+                VisitedSet visitedStates,
+                SearchFindings findings,
+                boolean checksDeadlock) {
+            return new SearchWorker(
+                    transitionTables, claimMonitor, visitedStates, findings, checksDeadlock);
         }
 
         @Override
-        public int[] representative(int[] state) {
+        public int[] representativeState(int[] state) {
             return state;
         }
 
         @Override
-        public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-            return new Paths(tables, predecessorLookup, initial);
+        public PathBuilder newPathBuilder(
+                PredecessorLookup predecessorLookup, List<int[]> initialStates) {
+            return new PathBuilder(transitionTables, predecessorLookup, initialStates);
         }
     }
 
     /// No reduction: every state is stored, and identified by a collision-free key.
-    record Exact(StateTree tree, Tables tables) implements StateReduction {
+    record ExactComparison(StateTree exactStateTree, Tables transitionTables)
+            implements StateReduction {
 
         @Override
-        public Worker worker(
-                Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
-            return new ExactWorker(tree, tables, monitor, visited, findings, deadlock);
+        public SearchWorker newWorker(
+                Monitor claimMonitor,
+                VisitedSet visitedStates,
+                SearchFindings findings,
+                boolean checksDeadlock) {
+            return new ExactKeyWorker(
+                    exactStateTree,
+                    transitionTables,
+                    claimMonitor,
+                    visitedStates,
+                    findings,
+                    checksDeadlock);
         }
 
         @Override
-        public long key(int[] state, Tables tables) {
-            return tree.word(state);
+        public long visitedSetKey(int[] state, Tables transitionTables) {
+            return exactStateTree.stateKey(state);
         }
 
         @Override
-        public long bytes() {
-            return tree.bytes();
+        public long heapBytes() {
+            return exactStateTree.memoryBytes();
         }
 
         @Override
-        public int[] representative(int[] state) {
+        public int[] representativeState(int[] state) {
             return state;
         }
 
         @Override
-        public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-            return new Paths(tables, predecessorLookup, initial);
+        public PathBuilder newPathBuilder(
+                PredecessorLookup predecessorLookup, List<int[]> initialStates) {
+            return new PathBuilder(transitionTables, predecessorLookup, initialStates);
         }
     }
 
     /// Symmetry reduction: one canonical state represents all of its permutations.
     ///
-    /// @param tree provides collision-free keys, if the search is exact
-    record BySymmetry(
+    /// @param exactStateTree provides collision-free keys, if the search is exact
+    record SymmetryReduction(
             Symmetry symmetry,
-            Tables tables,
-            Monitor monitor,
-            Equivariance steps,
-            Optional<StateTree> tree)
+            Tables transitionTables,
+            Monitor claimMonitor,
+            Equivariance equivarianceChecker,
+            Optional<StateTree> exactStateTree)
             implements StateReduction {
 
-        static BySymmetry of(Tables tables, Monitor monitor, Optional<StateTree> tree) {
-            var symmetry = new Symmetry(tables);
-            var steps = new Equivariance(tables, symmetry.exchanges());
-            monitor.expect(symmetry);
-            return new BySymmetry(symmetry, tables, monitor, steps, tree);
+        static SymmetryReduction of(
+                Tables transitionTables, Monitor claimMonitor, Optional<StateTree> exactStateTree) {
+            var symmetry = new Symmetry(transitionTables);
+            var equivarianceChecker = new Equivariance(transitionTables, symmetry.exchanges());
+            claimMonitor.expect(symmetry);
+            return new SymmetryReduction(
+                    symmetry, transitionTables, claimMonitor, equivarianceChecker, exactStateTree);
         }
 
         @Override
-        public Worker worker(
-                Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
-            var classes = SymmetryWorker.Classes.of(symmetry, tree);
-            return new SymmetryWorker(classes, tables, claims, visited, findings, deadlock);
+        public SearchWorker newWorker(
+                Monitor workerMonitor,
+                VisitedSet visitedStates,
+                SearchFindings findings,
+                boolean checksDeadlock) {
+            var symmetryKeys = SymmetryWorker.SymmetryClassKeys.of(symmetry, exactStateTree);
+            return new SymmetryWorker(
+                    symmetryKeys,
+                    transitionTables,
+                    workerMonitor,
+                    visitedStates,
+                    findings,
+                    checksDeadlock);
         }
 
         @Override
-        public long key(int[] state, Tables tables) {
-            return tree.map(it -> it.word(state)).orElseGet(() -> tables.fingerprint(state));
+        public long visitedSetKey(int[] state, Tables transitionTables) {
+            return exactStateTree
+                    .map(it -> it.stateKey(state))
+                    .orElseGet(() -> transitionTables.fingerprint(state));
         }
 
         @Override
-        public long bytes() {
-            return tree.map(StateTree::bytes).orElse(0L);
+        public long heapBytes() {
+            return exactStateTree.map(StateTree::memoryBytes).orElse(0L);
         }
 
         @Override
-        public int[] representative(int[] state) {
-            var canonical = symmetry.canonical();
-            var _ = canonical.find(state);
-            return canonical.state();
+        public int[] representativeState(int[] state) {
+            var canonicalizer = symmetry.canonical();
+            var _ = canonicalizer.find(state);
+            return canonicalizer.state();
         }
 
         @Override
-        public void begin(List<int[]> initial) {
-            symmetry.checkClosed(initial);
+        public void validateInitialStates(List<int[]> initialStates) {
+            symmetry.checkClosed(initialStates);
         }
 
         @Override
-        public void verify() {
-            steps.check();
-            monitor.checkSymmetry();
+        public void verifyAssumptions() {
+            equivarianceChecker.checkNewResults();
+            claimMonitor.checkSymmetry();
         }
 
         @Override
-        public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-            return new ReducedPaths(symmetry, tables, predecessorLookup, initial);
+        public PathBuilder newPathBuilder(
+                PredecessorLookup predecessorLookup, List<int[]> initialStates) {
+            return new SymmetryPathBuilder(
+                    symmetry, transitionTables, predecessorLookup, initialStates);
         }
 
         @Override
-        public SymmetryUse use() {
-            int uncheckedCount = steps.left();
-            var images =
-                    uncheckedCount == 0
+        public SymmetryUse symmetryUse() {
+            int uncheckedStepCount = equivarianceChecker.uncheckedCount();
+            var permutationsClause =
+                    uncheckedStepCount == 0
                             ? "including all of their permutations."
-                            : "but %,d permuted steps were not checked.".formatted(uncheckedCount);
+                            : "but %,d permuted steps were not checked."
+                                    .formatted(uncheckedStepCount);
             return new SymmetryUse(
                     true,
                     "%,d steps were checked for symmetry in the %s, %s"
-                            .formatted(steps.compared(), symmetry.words(), images));
+                            .formatted(
+                                    equivarianceChecker.comparedCount(),
+                                    symmetry.words(),
+                                    permutationsClause));
         }
     }
 
     /// Partial-order reduction: prunes redundant interleavings, and removes packets that can
     /// never be received.
-    record ByPartialOrder(Reduction reduction, Tables tables) implements StateReduction {
+    record ReductionByPartialOrder(PartialOrderReducer reduction, Tables transitionTables)
+            implements StateReduction {
 
         @Override
-        public Worker worker(
-                Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
+        public SearchWorker newWorker(
+                Monitor workerMonitor,
+                VisitedSet visitedStates,
+                SearchFindings findings,
+                boolean checksDeadlock) {
             return new PartialOrderWorker(
-                    reduction.createSelector(), tables, claims, visited, findings, deadlock);
+                    reduction.createSelector(),
+                    transitionTables,
+                    workerMonitor,
+                    visitedStates,
+                    findings,
+                    checksDeadlock);
         }
 
         @Override
-        public int[] representative(int[] state) {
-            var arrival = Arrival.at(state.clone());
-            var _ = reduction.createSelector().removeDeadPackets(arrival);
-            return arrival.state();
+        public int[] representativeState(int[] state) {
+            var stateBuffer = Arrival.at(state.clone());
+            var _ = reduction.createSelector().removeDeadPackets(stateBuffer);
+            return stateBuffer.state();
         }
 
         @Override
-        public void verify() {
-            reduction.learn();
+        public void verifyAssumptions() {
+            reduction.extendLocalGraphs();
         }
 
         @Override
-        public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-            return new Paths(tables, predecessorLookup, initial);
+        public PathBuilder newPathBuilder(
+                PredecessorLookup predecessorLookup, List<int[]> initialStates) {
+            return new PathBuilder(transitionTables, predecessorLookup, initialStates);
         }
 
         @Override
-        public int completeLevels(int levels) {
-            return Math.min(1, levels);
+        public int completeLevelCount(int finishedLevelCount) {
+            return Math.min(1, finishedLevelCount);
         }
     }
 }

@@ -5,12 +5,12 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.MemoryLimit;
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.WorkerPool;
-import dev.ironwright.explorer.symbolic.HostOrders;
-import dev.ironwright.explorer.symbolic.LevelSearch;
+import dev.ironwright.explorer.symbolic.BoundedSymbolicBfs;
+import dev.ironwright.explorer.symbolic.HostOrderSelector;
 import dev.ironwright.explorer.symbolic.SymbolicEngine;
 import dev.ironwright.explorer.symbolic.SymbolicRun;
 import dev.ironwright.explorer.tables.LimitReachedException;
@@ -26,64 +26,72 @@ import java.util.Set;
 /// Symbolic search, which saturates where the model and the plan allow it.
 ///
 /// If saturation becomes expensive and a trial finds a better order of the hosts, the search
-/// starts over with that. Saturation does not find states by shortest paths, so a [LevelSearch]
-/// gets a small share of the work, and more once a violation is known.
+/// starts over with that. Saturation does not find states by shortest paths, so a
+/// [BoundedSymbolicBfs] gets a small share of the work, and more once a violation is known.
 final class SymbolicSearch implements SearchAlgorithm {
     /// The work of one saturation at which other orders of the hosts are tried.
-    private static final int REORDERING_WORK = 1 << 22;
+    private static final int REORDERING_WORK_THRESHOLD = 1 << 22;
 
-    /// The work at which the first [LevelSearch] runs. Later ones follow at each fourfold.
-    private static final int FIRST_PROBE = 1 << 22;
+    /// The work at which the first [BoundedSymbolicBfs] runs. Later ones follow at each fourfold.
+    private static final int WORK_BEFORE_FIRST_PROBE = 1 << 22;
 
     /// The least work that the search for a shortest counterexample may take.
-    private static final long MIN_SHORTENING_WORK = 1L << 27;
+    private static final long MIN_SHORTENING_WORK_BUDGET = 1L << 27;
 
     /// The largest supported number of hosts, since all their channels are created up front.
     private static final int MAX_HOSTS = 200;
 
     private final SearchContext context;
-    private final Tables tables;
+    private final Tables transitionTables;
     private final SearchLimits limits;
     private final WorkerPool pool;
-    private final HostOrders orders;
-    private final LevelSearch levels;
+    private final HostOrderSelector hostOrders;
+    private final BoundedSymbolicBfs levelSearch;
     private final long startNanos = System.nanoTime();
-    private final Map<String, Trace> goals = new LinkedHashMap<>();
+    private final Map<String, Trace> goalTraces = new LinkedHashMap<>();
     private SymbolicEngine engine;
-    private volatile SymbolicRun run;
-    private boolean mayReorder = true;
-    private long nextProbe = FIRST_PROBE;
+    private volatile SymbolicRun currentRun;
+    private boolean mayReorderHosts = true;
+    private long workAtNextProbe = WORK_BEFORE_FIRST_PROBE;
     private Progress.Phase phase = Progress.Phase.INITIAL_STATES;
-    private volatile boolean finished;
+    private volatile boolean isFinished;
 
     SymbolicSearch(SearchContext context) {
         this.context = context;
-        tables = context.tables();
-        if (tables.hosts() > MAX_HOSTS) {
+        transitionTables = context.transitionTables();
+        if (transitionTables.hosts() > MAX_HOSTS) {
             throw Mistake.malformed(
-                    tables.instance().model().type(),
+                    transitionTables.instance().model().type(),
                     "symbolic search supports at most %d hosts, but the model has %d"
-                            .formatted(MAX_HOSTS, tables.hosts()),
+                            .formatted(MAX_HOSTS, transitionTables.hosts()),
                     "Lower the number of hosts, or use --search breadth-first.");
         }
-        limits = new SearchLimits(context, this::distinct, () -> 0);
-        pool = new WorkerPool(tables, context.plan(), () -> {});
-        orders = new HostOrders(context, pool, this::poll);
-        levels = new LevelSearch(context, pool, this::poll);
-        engine = new SymbolicEngine(context, HostOrders.declared(tables), pool, this::pollAndProbe);
-        run = new SymbolicRun(engine, engine.canSaturate(), Set.of());
+        limits = new SearchLimits(context, this::distinctStateCount, () -> 0);
+        pool = new WorkerPool(transitionTables, context.plan(), () -> {});
+        hostOrders = new HostOrderSelector(context, pool, this::throwIfLimitReached);
+        levelSearch = new BoundedSymbolicBfs(context, pool, this::throwIfLimitReached);
+        engine =
+                new SymbolicEngine(
+                        context,
+                        HostOrderSelector.declaredOrder(transitionTables),
+                        pool,
+                        this::checkLimitsAndProbe);
+        currentRun = new SymbolicRun(engine, engine.canSaturate(), Set.of());
     }
 
     @Override
-    public Exploration run() {
+    public SearchResult run() {
         runRecordingFailure(this::explore);
-        boolean hangs =
-                run.findings().failure().stream()
-                        .anyMatch(it -> it.mistake().kind() == Mistake.Kind.STEP_HANGS);
-        if (run.saturates() && run.findings().any() && !hangs && limits.reached().isEmpty()) {
-            runRecordingFailure(this::shorten);
+        boolean hasHungStep =
+                currentRun.findings().modelFailure().stream()
+                        .anyMatch(it -> it.modelError().kind() == Mistake.Kind.STEP_HANGS);
+        if (currentRun.usesSaturation()
+                && currentRun.findings().hasViolationOrFailure()
+                && !hasHungStep
+                && limits.reachedLimit().isEmpty()) {
+            runRecordingFailure(this::shortenCounterexample);
         }
-        return exploration();
+        return buildSearchResult();
     }
 
     private void runRecordingFailure(Runnable task) {
@@ -92,141 +100,168 @@ final class SymbolicSearch implements SearchAlgorithm {
         } catch (LimitReachedException _) {
             // The limit or finding is already recorded and appears in the verdict.
         } catch (OutOfMemoryError e) {
-            if (phase == Progress.Phase.SEARCH && run.saturates() && tables.stray(e).isPresent()) {
+            if (phase == Progress.Phase.SEARCH
+                    && currentRun.usesSaturation()
+                    && transitionTables.stray(e).isPresent()) {
                 // Saturation runs model code beyond violations, where other searches have ended.
-                runRecordingFailure(this::shorten);
+                runRecordingFailure(this::shortenCounterexample);
             }
-            limits.reach(Verdict.Limit.MEMORY);
+            limits.markReached(Verdict.Limit.MEMORY);
         } catch (RuntimeException | StackOverflowError e) {
-            run.findings().failed(tables, e);
+            currentRun.findings().recordFailure(transitionTables, e);
         }
     }
 
-    private void begin(Progress.Phase next) {
-        phase = next;
+    private void enterPhase(Progress.Phase nextPhase) {
+        phase = nextPhase;
         context.listener().on(new Progress.Began(phase));
     }
 
     private void explore() {
-        begin(Progress.Phase.INITIAL_STATES);
-        pool.run(this::start, this::tick);
-        begin(Progress.Phase.SEARCH);
-        while (hasWorkLeft() && !limits.stopBefore(run.size().depth())) {
-            pool.run(this::expand, this::tick);
-            tick();
+        enterPhase(Progress.Phase.INITIAL_STATES);
+        pool.runAndWait(this::addInitialStates, this::reportProgress);
+        enterPhase(Progress.Phase.SEARCH);
+        while (hasWorkLeft()
+                && !limits.shouldStopBeforeLevel(currentRun.progress().searchDepth())) {
+            pool.runAndWait(this::expandFrontier, this::reportProgress);
+            reportProgress();
         }
     }
 
-    private void shorten() {
-        begin(Progress.Phase.TRACE);
-        long work = Math.max(MIN_SHORTENING_WORK, engine.work());
-        pool.run(() -> levels.find(work).ifPresent(this::replaceRun), this::tick);
+    private void shortenCounterexample() {
+        enterPhase(Progress.Phase.TRACE);
+        long workBudget = Math.max(MIN_SHORTENING_WORK_BUDGET, engine.workUnits());
+        pool.runAndWait(
+                () -> levelSearch.findCounterexample(workBudget).ifPresent(this::replaceRun),
+                this::reportProgress);
     }
 
-    private void replaceRun(SymbolicRun next) {
-        goals.putAll(exploration().goals());
-        run = next;
+    private void replaceRun(SymbolicRun nextRun) {
+        goalTraces.putAll(buildSearchResult().goalTraces());
+        currentRun = nextRun;
     }
 
     private boolean hasWorkLeft() {
-        return run.hasFrontier() && !run.findings().any();
+        return currentRun.hasFrontier() && !currentRun.findings().hasViolationOrFailure();
     }
 
-    private void start() {
-        run.start(tables.initial(this::withinLimits));
+    private void addInitialStates() {
+        currentRun.start(transitionTables.initial(this::isWithinLimits));
     }
 
-    private void expand() {
-        run.expand();
-        tables.verify();
-        int threshold = tables.optimizations().threshold(REORDERING_WORK, 64);
-        if (mayReorder
-                && run.saturationWork() > threshold
+    private void expandFrontier() {
+        currentRun.runRound();
+        transitionTables.verify();
+        int reorderingThreshold =
+                transitionTables.optimizations().threshold(REORDERING_WORK_THRESHOLD, 64);
+        if (mayReorderHosts
+                && currentRun.saturationWork() > reorderingThreshold
                 && hasWorkLeft()
                 && engine.firstError().isEmpty()) {
-            mayReorder = false;
-            orders.findCheaperOrder(run.maxDepth()).ifPresent(this::restart);
+            mayReorderHosts = false;
+            hostOrders
+                    .findCheaperOrder(currentRun.maxValueDepth())
+                    .ifPresent(this::restartWithHostOrder);
         }
-        if (!run.hasFrontier() && !run.findings().any()) {
-            orders.error()
-                    .or(levels::error)
-                    .ifPresent(it -> run.findings().failed(new Findings.Failure(it, -1, -1)));
+        if (!currentRun.hasFrontier() && !currentRun.findings().hasViolationOrFailure()) {
+            hostOrders
+                    .firstError()
+                    .or(levelSearch::firstError)
+                    .ifPresent(it ->
+                            currentRun
+                                    .findings()
+                                    .recordFailure(new SearchFindings.ModelFailure(it, -1, -1)));
         }
     }
 
-    private void restart(List<Integer> hosts) {
-        var reachedGoals = Set.copyOf(exploration().goals().keySet());
-        engine = new SymbolicEngine(context, hosts, pool, this::pollAndProbe);
+    private void restartWithHostOrder(List<Integer> hostOrder) {
+        var reachedGoals = Set.copyOf(buildSearchResult().goalTraces().keySet());
+        engine = new SymbolicEngine(context, hostOrder, pool, this::checkLimitsAndProbe);
         replaceRun(new SymbolicRun(engine, true, reachedGoals));
-        start();
+        addInitialStates();
     }
 
-    private Exploration exploration() {
-        var order = run.saturates() ? Order.SYMBOLIC : Order.BREADTH_FIRST;
-        var searchResults = new Exploration.Found(run.findings(), run.paths(), order);
-        var extent =
-                new Exploration.Extent(
-                        census(),
-                        limits.reached(),
-                        Math.max(run.size().depth(), levels.depth()),
+    private SearchResult buildSearchResult() {
+        var searchOrder = currentRun.usesSaturation() ? Order.SYMBOLIC : Order.BREADTH_FIRST;
+        var searchResults =
+                new SearchResult.FindingsWithPaths(
+                        currentRun.findings(), currentRun.pathsToFindings(), searchOrder);
+        var exploredExtent =
+                new SearchResult.ExploredExtent(
+                        searchStatistics(),
+                        limits.reachedLimit(),
+                        Math.max(currentRun.progress().searchDepth(), levelSearch.searchedDepth()),
                         List.of());
-        return new Exploration(tables, context.monitor(), searchResults, run.totals(), extent)
-                .after(goals, 0);
+        return new SearchResult(
+                        transitionTables,
+                        context.claimMonitor(),
+                        searchResults,
+                        currentRun.totals(),
+                        exploredExtent)
+                .mergedWithEarlier(goalTraces, 0);
     }
 
     /// Checks the search limits, and periodically runs a short breadth-first search. That
     /// search finds shallow violations early, whereas one round of saturation can take
     /// arbitrarily long.
-    private void pollAndProbe() {
-        poll();
-        if (engine.work() >= nextProbe && run.saturates() && !run.findings().any()) {
-            nextProbe *= 4;
-            var probeResult = levels.find(FIRST_PROBE / 2 + engine.work() / 16);
-            if (probeResult.isPresent()) {
-                replaceRun(probeResult.get());
+    private void checkLimitsAndProbe() {
+        throwIfLimitReached();
+        if (engine.workUnits() >= workAtNextProbe
+                && currentRun.usesSaturation()
+                && !currentRun.findings().hasViolationOrFailure()) {
+            workAtNextProbe *= 4;
+            var runWithFinding =
+                    levelSearch.findCounterexample(
+                            WORK_BEFORE_FIRST_PROBE / 2 + engine.workUnits() / 16);
+            if (runWithFinding.isPresent()) {
+                replaceRun(runWithFinding.get());
                 throw new LimitReachedException();
             }
         }
     }
 
-    private void poll() {
-        if (!withinLimits()) {
+    private void throwIfLimitReached() {
+        if (!isWithinLimits()) {
             throw new LimitReachedException();
         }
     }
 
-    private boolean withinLimits() {
+    private boolean isWithinLimits() {
         context.control().proceed();
-        limits.check();
-        return !finished && limits.reached().isEmpty();
+        limits.checkLimits();
+        return !isFinished && limits.reachedLimit().isEmpty();
     }
 
-    private void tick() {
+    private void reportProgress() {
         limits.poll();
-        var census = census();
-        context.listener().on(new Progress.Snapshot(phase, census, census.footprint().memory()));
+        var statistics = searchStatistics();
+        context.listener()
+                .on(new Progress.Snapshot(phase, statistics, statistics.footprint().memory()));
     }
 
     /// Returns the number of distinct states, capped below `Long.MAX_VALUE` because that value
     /// means "no state limit".
-    private long distinct() {
-        return Math.min(census().distinct(), Long.MAX_VALUE - 1);
+    private long distinctStateCount() {
+        return Math.min(searchStatistics().distinct(), Long.MAX_VALUE - 1);
     }
 
-    private Census census() {
-        var current = run;
-        var size = current.size();
+    private Census searchStatistics() {
+        var observedRun = currentRun;
+        var stateSpaceSize = observedRun.progress();
         return Census.of(
-                new Census.Symbolic(size.states(), size.nodes(), !current.saturates()),
-                size.depth(),
-                tables.cells(),
+                new Census.Symbolic(
+                        stateSpaceSize.stateCount(),
+                        stateSpaceSize.nodeCount(),
+                        !observedRun.usesSaturation()),
+                stateSpaceSize.searchDepth(),
+                transitionTables.cells(),
                 Duration.ofNanos(System.nanoTime() - startNanos),
-                MemoryLimit.heap());
+                MemoryLimit.usedHeapBytes());
     }
 
     @Override
     public void close() {
-        finished = true;
+        isFinished = true;
         pool.close();
     }
 }

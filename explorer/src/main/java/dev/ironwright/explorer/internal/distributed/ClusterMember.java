@@ -7,21 +7,21 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.cluster.Expanded;
 import dev.ironwright.explorer.cluster.Finding;
 import dev.ironwright.explorer.cluster.LevelTask;
-import dev.ironwright.explorer.cluster.LocalValues;
 import dev.ironwright.explorer.cluster.Merged;
 import dev.ironwright.explorer.cluster.PartitionData;
 import dev.ironwright.explorer.cluster.PartitionMerge;
-import dev.ironwright.explorer.cluster.StableStates;
+import dev.ironwright.explorer.cluster.PortableStateTranslator;
+import dev.ironwright.explorer.cluster.StableHashRegistry;
 import dev.ironwright.explorer.cluster.StateBlock;
 import dev.ironwright.explorer.cluster.ValueCoding;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
-import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.search.WorkerTotals;
-import dev.ironwright.explorer.store.Chunk;
-import dev.ironwright.explorer.store.HeapSet;
+import dev.ironwright.explorer.store.HeapFingerprintSet;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Mistake;
@@ -53,30 +53,34 @@ import java.util.stream.IntStream;
 /// idempotent, so any process may retry them.
 public final class ClusterMember {
 
-    private final Tables tables;
-    private final Monitor monitor;
-    private final ValueCoding coding;
-    private final LocalValues values;
-    private final StableStates stableStates;
+    private final Tables transitionTables;
+    private final Monitor claimMonitor;
+    private final ValueCoding valueCoding;
+    private final StableHashRegistry hashRegistry;
+    private final PortableStateTranslator stateTranslator;
     private final Set<Long> publishedHashes = ConcurrentHashMap.newKeySet();
     private final String processId = UUID.randomUUID().toString();
-    private final Map<Integer, Visited> visited = new ConcurrentHashMap<>();
-    private volatile PackedLayout layout = new PackedLayout(new int[0]);
-    private int levelsLoaded;
+    private final Map<Integer, VisitedFingerprints> visitedCacheByPartition =
+            new ConcurrentHashMap<>();
+    private volatile PackedLayout stateLayout = new PackedLayout(new int[0]);
+    private int loadedLevelCount;
 
     /// The visited fingerprints of one partition.
     ///
-    /// @param earlierLevels the fingerprints up to and including `level`
-    /// @param nextLevel the fingerprints of the next level, which become final when that level is
-    ///   finished
-    private record Visited(int level, HeapSet earlierLevels, HeapSet nextLevel) {
+    /// @param earlierFingerprints the fingerprints up to and including `searchLevel`
+    /// @param nextLevelFingerprints the fingerprints of the next level, which become final when
+    ///     that level is finished
+    private record VisitedFingerprints(
+            int searchLevel,
+            HeapFingerprintSet earlierFingerprints,
+            HeapFingerprintSet nextLevelFingerprints) {
 
         /// Returns the fingerprints of all levels up to `lastLevel`.
-        HeapSet upTo(int lastLevel) {
-            if (level < lastLevel) {
-                nextLevel.forEach(earlierLevels::add);
+        HeapFingerprintSet fingerprintsUpToLevel(int lastLevel) {
+            if (searchLevel < lastLevel) {
+                nextLevelFingerprints.forEach(earlierFingerprints::add);
             }
-            return earlierLevels;
+            return earlierFingerprints;
         }
     }
 
@@ -85,23 +89,26 @@ public final class ClusterMember {
     private static final class SendFilter implements VisitedSet {
 
         private final LevelTask task;
-        private final List<Optional<Visited>> visitedByPartition;
-        private final HeapSet sentByTask = new HeapSet();
+        private final List<Optional<VisitedFingerprints>> visitedByPartition;
+        private final HeapFingerprintSet sentFingerprints = new HeapFingerprintSet();
 
-        SendFilter(LevelTask task, List<Optional<Visited>> visitedByPartition) {
+        SendFilter(LevelTask task, List<Optional<VisitedFingerprints>> visitedByPartition) {
             this.task = task;
             this.visitedByPartition = visitedByPartition;
         }
 
         @Override
         public boolean add(long fingerprint) {
-            if (!sentByTask.add(fingerprint)) {
+            if (!sentFingerprints.add(fingerprint)) {
                 return false;
             }
-            var partitionVisited = visitedByPartition.get(task.partitionOf(fingerprint));
-            return partitionVisited.isEmpty()
-                    || !partitionVisited.get().earlierLevels.contains(fingerprint)
-                            && !partitionVisited.get().nextLevel.contains(fingerprint);
+            var visitedInPartition = visitedByPartition.get(task.partitionOf(fingerprint));
+            return visitedInPartition.isEmpty()
+                    || !visitedInPartition.get().earlierFingerprints.contains(fingerprint)
+                            && !visitedInPartition
+                                    .get()
+                                    .nextLevelFingerprints
+                                    .contains(fingerprint);
         }
 
         @Override
@@ -110,183 +117,194 @@ public final class ClusterMember {
         }
     }
 
-    public ClusterMember(Tables tables, Monitor monitor) {
-        this.tables = tables;
-        this.monitor = monitor;
-        values = new LocalValues(StateEquivalence.of(tables.instance().model()));
-        stableStates = new StableStates(tables, values);
-        coding = new ValueCoding(tables.instance().model());
+    public ClusterMember(Tables transitionTables, Monitor claimMonitor) {
+        this.transitionTables = transitionTables;
+        this.claimMonitor = claimMonitor;
+        hashRegistry =
+                new StableHashRegistry(StateEquivalence.of(transitionTables.instance().model()));
+        stateTranslator = new PortableStateTranslator(transitionTables, hashRegistry);
+        valueCoding = new ValueCoding(transitionTables.instance().model());
     }
 
-    public ValueCoding coding() {
-        return coding;
+    public ValueCoding valueCoding() {
+        return valueCoding;
     }
 
     /// Registers a value found by another process.
     ///
     /// @throws MistakeException if its hash collides with that of a different value
     public void registerValue(long hash, Object value) {
-        values.registerPublished(hash, value);
+        hashRegistry.registerRemoteValue(hash, value);
     }
 
     /// Loads the model values that other processes have shared through files, for all search
     /// levels up to that of the task.
     @SuppressWarnings("unchecked")
     private synchronized void loadPublishedValues(LevelTask task) {
-        while (levelsLoaded < task.level()) {
-            var levelValues = coding.read(task.files().values(levelsLoaded + 1), Map.class);
+        while (loadedLevelCount < task.level()) {
+            var levelValues =
+                    valueCoding.deserialize(task.files().values(loadedLevelCount + 1), Map.class);
             ((Map<Long, Object>) levelValues)
                     .forEach((hash, value) -> {
-                        values.registerPublished(hash, value);
+                        hashRegistry.registerRemoteValue(hash, value);
                         publishedHashes.add(hash);
                     });
-            levelsLoaded++;
+            loadedLevelCount++;
         }
     }
 
     /// Creates an outbox for states of the next level.
-    public StateOutbox outbox(LevelTask task, Map<Long, Object> unpublished) {
+    public StateOutbox newOutbox(LevelTask task, Map<Long, Object> unpublishedValues) {
         return new StateOutbox(
-                tables, stableStates, task, block -> collectUnpublished(block, unpublished));
+                transitionTables,
+                stateTranslator,
+                task,
+                block -> collectUnpublishedValues(block, unpublishedValues));
     }
 
-    /// Adds to `unpublished` each model value in a block of states that no process has yet
+    /// Adds to `unpublishedValues` each model value in a block of states that no process has yet
     /// shared with the cluster.
-    private void collectUnpublished(StateBlock block, Map<Long, Object> unpublished) {
-        for (int index = 1; index < block.width(); index++) {
-            for (var content : block.namesAt(index)) {
-                content.stream()
+    private void collectUnpublishedValues(StateBlock block, Map<Long, Object> unpublishedValues) {
+        for (int slotIndex = 1; slotIndex < block.slotCount(); slotIndex++) {
+            for (var portableKey : block.portableKeysAt(slotIndex)) {
+                portableKey.stream()
                         .filter(hash -> !publishedHashes.contains(hash))
-                        .forEach(hash -> unpublished.computeIfAbsent(hash, values::value));
+                        .forEach(hash ->
+                                unpublishedValues.computeIfAbsent(hash, hashRegistry::valueOfHash));
             }
         }
     }
 
     /// Lazily expands the states of a partition, returning the data to merge.
-    public Iterator<PartitionData> expand(LevelTask task, int partition) {
-        return new Expansion(task, partition);
+    public Iterator<PartitionData> expandPartition(LevelTask task, int partitionIndex) {
+        return new PartitionExpansion(task, partitionIndex);
     }
 
-    private final class Expansion extends AbstractIterator<PartitionData> {
+    private final class PartitionExpansion extends AbstractIterator<PartitionData> {
 
-        private final int partition;
-        private final Map<Long, Object> unpublished = new HashMap<>();
+        private final int partitionIndex;
+        private final Map<Long, Object> unpublishedValues = new HashMap<>();
         private final StateOutbox outbox;
-        private final Findings findings;
+        private final SearchFindings findings;
         private final SendingWorker worker;
-        private final DataInputStream states;
+        private final DataInputStream statesInput;
         private final WorkerPool pool;
-        private final Deque<PartitionData> outgoing = new ArrayDeque<>();
-        private final Deque<Chunk> chunks = new ArrayDeque<>();
-        private boolean finished;
+        private final Deque<PartitionData> outgoingData = new ArrayDeque<>();
+        private final Deque<StateChunk> pendingChunks = new ArrayDeque<>();
+        private boolean isFinished;
 
-        Expansion(LevelTask task, int partition) {
-            this.partition = partition;
+        PartitionExpansion(LevelTask task, int partitionIndex) {
+            this.partitionIndex = partitionIndex;
             loadPublishedValues(task);
-            outbox = outbox(task, unpublished);
+            outbox = newOutbox(task, unpublishedValues);
             findings =
-                    new Findings(
-                            monitor.goalNames().size(), task.keepsGoing(), this::fingerprintOf);
+                    new SearchFindings(
+                            claimMonitor.goalNames().size(),
+                            task.keepsGoing(),
+                            this::fingerprintOf);
             worker =
                     new SendingWorker(
-                            tables,
-                            monitor,
-                            new SendFilter(task, cachedPartitions(task)),
+                            transitionTables,
+                            claimMonitor,
+                            new SendFilter(task, cachedVisitedByPartition(task)),
                             findings,
                             task,
                             outbox);
-            states = task.files().states(task.level(), partition);
+            statesInput = task.files().states(task.level(), partitionIndex);
             var plan =
                     Plan.DEFAULT
                             .withWorkers(1)
                             .withStepTime(Duration.ofNanos(Math.max(1_000_000, task.stepNanos())));
-            pool = new WorkerPool(tables, plan, () -> {});
+            pool = new WorkerPool(transitionTables, plan, () -> {});
         }
 
-        private long fingerprintOf(long number) {
-            return worker.fingerprint(number);
+        private long fingerprintOf(long stateNumber) {
+            return worker.fingerprintOf(stateNumber);
         }
 
         @Override
         protected @Nullable PartitionData computeNext() {
-            while (outgoing.isEmpty() && !finished) {
+            while (outgoingData.isEmpty() && !isFinished) {
                 expandNextChunk();
-                outgoing.addAll(outbox.take());
+                outgoingData.addAll(outbox.drainCompletedBlocks());
             }
-            return outgoing.isEmpty() ? endOfData() : outgoing.remove();
+            return outgoingData.isEmpty() ? endOfData() : outgoingData.remove();
         }
 
         /// Expands the next chunk of states, or finishes the task if none is left or the model
         /// has failed.
         private void expandNextChunk() {
             try {
-                if (findings.failure().isEmpty() && loadChunks()) {
-                    var next = chunks.remove();
-                    pool.call(
+                if (findings.modelFailure().isEmpty() && loadChunks()) {
+                    var nextChunk = pendingChunks.remove();
+                    pool.callAndWait(
                             () -> {
-                                worker.send(next);
+                                worker.expandAndSend(nextChunk);
                                 return 0;
                             },
                             () -> {});
                     return;
                 }
-                pool.call(
+                pool.callAndWait(
                         () -> {
-                            tables.verify();
-                            stableStates.verifyNewValues();
+                            transitionTables.verify();
+                            stateTranslator.checkHashCollisions();
                             return 0;
                         },
                         () -> {});
             } catch (MistakeException e) {
-                findings.failed(new Findings.Failure(e.mistake(), -1, -1));
+                findings.recordFailure(new SearchFindings.ModelFailure(e.mistake(), -1, -1));
             } catch (RuntimeException | StackOverflowError e) {
-                var modelError = tables.stray(e);
+                var modelError = transitionTables.stray(e);
                 if (modelError.isEmpty()) {
                     pool.close();
                     throw e;
                 }
-                findings.failed(new Findings.Failure(modelError.get(), -1, -1));
+                findings.recordFailure(new SearchFindings.ModelFailure(modelError.get(), -1, -1));
             }
-            finish();
+            finishExpansion();
         }
 
-        private void finish() {
-            finished = true;
+        private void finishExpansion() {
+            isFinished = true;
             pool.close();
-            boolean hangs =
-                    findings.failure().stream()
-                            .anyMatch(f -> f.mistake().kind() == Mistake.Kind.STEP_HANGS);
-            if (!hangs) {
-                outbox.close();
+            boolean hasHungStep =
+                    findings.modelFailure().stream()
+                            .anyMatch(failure ->
+                                    failure.modelError().kind() == Mistake.Kind.STEP_HANGS);
+            if (!hasHungStep) {
+                outbox.flushAll();
             }
             try {
-                states.close();
+                statesInput.close();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            var totals = new WorkerTotals(tables, monitor, List.of(worker));
+            var workerTotals = new WorkerTotals(transitionTables, claimMonitor, List.of(worker));
             var expansionResult =
                     new Expanded(
                             processId,
-                            worker.generated(),
-                            tables.cells(),
-                            hangs ? new Coverage(List.of(), List.of()) : totals.coverage(),
-                            totals.stopped(),
+                            worker.generatedStateCount(),
+                            transitionTables.cells(),
+                            hasHungStep
+                                    ? new Coverage(List.of(), List.of())
+                                    : workerTotals.coverage(),
+                            workerTotals.clockBlockedStateCount(),
                             collectFindings(),
-                            unpublished);
-            outgoing.addAll(outbox.take());
-            outgoing.add(new PartitionData(partition, false, serialize(expansionResult)));
+                            unpublishedValues);
+            outgoingData.addAll(outbox.drainCompletedBlocks());
+            outgoingData.add(new PartitionData(partitionIndex, false, serialize(expansionResult)));
         }
 
         /// Serializes the result of an expansion. If a model error prevents that, serializes a
         /// result that reports the error instead.
         private byte[] serialize(Expanded expansionResult) {
             try {
-                return coding.write(expansionResult);
+                return valueCoding.serialize(expansionResult);
             } catch (MistakeException e) {
                 var errorFinding =
                         new Finding(Finding.Kind.MISTAKE, 0, -1, Optional.of(e.mistake()));
-                return coding.write(
+                return valueCoding.serialize(
                         new Expanded(
                                 processId,
                                 expansionResult.generated(),
@@ -300,45 +318,54 @@ public final class ClusterMember {
 
         private List<Finding> collectFindings() {
             var reportedFindings = new ArrayList<Finding>();
-            for (var violation : findings.broken()) {
+            for (var violation : findings.violations()) {
                 reportedFindings.add(
-                        finding(Finding.Kind.BROKEN, violation.claim(), violation.state()));
+                        newFinding(
+                                Finding.Kind.BROKEN,
+                                violation.claimIndex(),
+                                violation.stateNumber()));
             }
-            findings.deadlock()
-                    .ifPresent(it -> reportedFindings.add(finding(Finding.Kind.STUCK, 0, it)));
-            for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
-                if (findings.isGoalReached(goal)) {
+            findings.deadlockStateNumber()
+                    .ifPresent(it -> reportedFindings.add(newFinding(Finding.Kind.STUCK, 0, it)));
+            for (int goalIndex = 0; goalIndex < claimMonitor.goalNames().size(); goalIndex++) {
+                if (findings.isGoalReached(goalIndex)) {
                     reportedFindings.add(
-                            finding(Finding.Kind.GOAL, goal, findings.goalState(goal)));
+                            newFinding(
+                                    Finding.Kind.GOAL,
+                                    goalIndex,
+                                    findings.goalStateNumber(goalIndex)));
                 }
             }
-            findings.failure()
+            findings.modelFailure()
                     .ifPresent(it ->
                             reportedFindings.add(
                                     new Finding(
                                             Finding.Kind.MISTAKE,
                                             0,
-                                            it.state(),
-                                            Optional.of(it.mistake()))));
+                                            it.stateNumber(),
+                                            Optional.of(it.modelError()))));
             return reportedFindings;
         }
 
-        private static Finding finding(Finding.Kind kind, int claimIndex, long state) {
-            return new Finding(kind, claimIndex, state, Optional.empty());
+        private static Finding newFinding(
+                Finding.Kind kind, int claimIndex, long stateFingerprint) {
+            return new Finding(kind, claimIndex, stateFingerprint, Optional.empty());
         }
 
         private boolean loadChunks() {
             try {
-                while (chunks.isEmpty()) {
-                    if (states.available() == 0) {
+                while (pendingChunks.isEmpty()) {
+                    if (statesInput.available() == 0) {
                         return false;
                     }
-                    var block = StateBlock.read(states);
-                    synchronized (tables) {
-                        chunks.addAll(new LocalStates(stableStates, tables, block).chunks(layout));
+                    var block = StateBlock.read(statesInput);
+                    synchronized (transitionTables) {
+                        pendingChunks.addAll(
+                                new StateBlockTranslator(stateTranslator, transitionTables, block)
+                                        .toLocalChunks(stateLayout));
                     }
                 }
-                layout = chunks.getLast().layout();
+                stateLayout = pendingChunks.getLast().layout();
                 return true;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -347,44 +374,50 @@ public final class ClusterMember {
     }
 
     /// Merges the successors sent to a partition, and writes its part of the next level.
-    public Merged merge(LevelTask task, int partition, Iterator<PartitionData> incomingData) {
-        var earlierLevels = loadVisited(task, partition);
-        var nextLevel = new HeapSet();
+    public Merged mergePartition(
+            LevelTask task, int partitionIndex, Iterator<PartitionData> incomingData) {
+        var earlierFingerprints = loadVisitedFingerprints(task, partitionIndex);
+        var nextLevelFingerprints = new HeapFingerprintSet();
         var mergeResult =
                 new PartitionMerge(
                                 task,
-                                partition,
-                                new PartitionMerge.VisitedSets(earlierLevels, nextLevel),
-                                coding,
-                                tables.instance().model().actions().size(),
-                                monitor.constraints().size())
-                        .write(incomingData);
-        visited.put(partition, new Visited(task.level(), earlierLevels, nextLevel));
+                                partitionIndex,
+                                new PartitionMerge.VisitedSets(
+                                        earlierFingerprints, nextLevelFingerprints),
+                                valueCoding,
+                                transitionTables.instance().model().actions().size(),
+                                claimMonitor.constraints().size())
+                        .mergeAndWriteFiles(incomingData);
+        visitedCacheByPartition.put(
+                partitionIndex,
+                new VisitedFingerprints(task.level(), earlierFingerprints, nextLevelFingerprints));
         return mergeResult;
     }
 
     /// Returns the fingerprints of the states visited in one partition, up to the task's
     /// search level. Reads them from disk unless they are cached.
-    private HeapSet loadVisited(LevelTask task, int partition) {
+    private HeapFingerprintSet loadVisitedFingerprints(LevelTask task, int partitionIndex) {
         // Evict stale partitions, which another process may have taken over.
-        visited.values().removeIf(each -> each.level < task.level() - 1);
-        var cachedSet = visited.remove(partition);
-        if (cachedSet != null && cachedSet.level <= task.level()) {
-            return cachedSet.upTo(task.level());
+        visitedCacheByPartition
+                .values()
+                .removeIf(cachedVisited -> cachedVisited.searchLevel < task.level() - 1);
+        var cachedFingerprints = visitedCacheByPartition.remove(partitionIndex);
+        if (cachedFingerprints != null && cachedFingerprints.searchLevel <= task.level()) {
+            return cachedFingerprints.fingerprintsUpToLevel(task.level());
         }
-        var loadedSet = new HeapSet();
-        for (int level = 1; level <= task.level(); level++) {
-            task.files().fingerprints(level, partition, loadedSet::add);
+        var loadedFingerprints = new HeapFingerprintSet();
+        for (int searchLevel = 1; searchLevel <= task.level(); searchLevel++) {
+            task.files().fingerprints(searchLevel, partitionIndex, loadedFingerprints::add);
         }
-        return loadedSet;
+        return loadedFingerprints;
     }
 
     /// Returns the locally cached fingerprints of each partition.
-    private List<Optional<Visited>> cachedPartitions(LevelTask task) {
+    private List<Optional<VisitedFingerprints>> cachedVisitedByPartition(LevelTask task) {
         return IntStream.range(0, task.partitions())
-                .mapToObj(partition ->
-                        Optional.ofNullable(visited.get(partition))
-                                .filter(each -> each.level < task.level()))
+                .mapToObj(partitionIndex ->
+                        Optional.ofNullable(visitedCacheByPartition.get(partitionIndex))
+                                .filter(cachedVisited -> cachedVisited.searchLevel < task.level()))
                 .toList();
     }
 }

@@ -4,8 +4,8 @@ import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.cluster.Expanded;
 import dev.ironwright.explorer.cluster.Merged;
+import dev.ironwright.explorer.search.CoverageCounters;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.RowCounts;
 import dev.ironwright.explorer.search.SearchTotals;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -18,127 +18,139 @@ import java.util.TreeMap;
 /// Aggregates the state counts and coverage reported by the processes of a distributed search.
 public final class ClusterTotals implements SearchTotals {
 
-    private final Tables tables;
-    private final List<Integer> constraints;
-    private final long[] enabled;
-    private final long[] newStates;
-    private final List<Map<String, Long>> skipCounts = new ArrayList<>();
-    private final long[] leftOut;
+    private final Tables transitionTables;
+    private final List<Integer> constraintIndexes;
+    private final long[] enabledCountByAction;
+    private final long[] newStatesByAction;
+    private final List<Map<String, Long>> skipCountsByAction = new ArrayList<>();
+    private final long[] prunedByConstraint;
 
     /// The latest cumulative report from each process.
-    private final Map<String, Expanded> processes = new HashMap<>();
+    private final Map<String, Expanded> latestReportByProcess = new HashMap<>();
 
-    private long stopped;
-    private long generated;
-    private long bytes;
+    private long clockBlockedStateCount;
+    private long generatedStateCount;
+    private long writtenBytes;
 
-    public ClusterTotals(Tables tables, Monitor monitor) {
-        this.tables = tables;
-        constraints = monitor.constraints();
-        int actions = tables.instance().model().actions().size();
-        enabled = new long[actions];
-        newStates = new long[actions];
-        for (int action = 0; action < actions; action++) {
-            skipCounts.add(new TreeMap<>());
+    public ClusterTotals(Tables transitionTables, Monitor claimMonitor) {
+        this.transitionTables = transitionTables;
+        constraintIndexes = claimMonitor.constraints();
+        int actionCount = transitionTables.instance().model().actions().size();
+        enabledCountByAction = new long[actionCount];
+        newStatesByAction = new long[actionCount];
+        for (int actionIndex = 0; actionIndex < actionCount; actionIndex++) {
+            skipCountsByAction.add(new TreeMap<>());
         }
-        leftOut = new long[constraints.size()];
+        prunedByConstraint = new long[constraintIndexes.size()];
     }
 
     /// Adds the counts for the initial states.
-    public void begin(RowCounts rowCounts) {
-        for (int i = 0; i < leftOut.length; i++) {
-            leftOut[i] += rowCounts.leftOut(constraints.get(i));
+    public void addInitialStateCounts(CoverageCounters initialCounts) {
+        for (int i = 0; i < prunedByConstraint.length; i++) {
+            prunedByConstraint[i] += initialCounts.prunedStateCount(constraintIndexes.get(i));
         }
     }
 
-    public void add(Merged mergedPartition) {
-        bytes += mergedPartition.bytes();
-        for (int action = 0; action < newStates.length; action++) {
-            newStates[action] += mergedPartition.byAction().get(action + 1);
+    public void addMergeResult(Merged mergedPartition) {
+        writtenBytes += mergedPartition.bytes();
+        for (int actionIndex = 0; actionIndex < newStatesByAction.length; actionIndex++) {
+            newStatesByAction[actionIndex] += mergedPartition.byAction().get(actionIndex + 1);
         }
-        for (int i = 0; i < leftOut.length; i++) {
-            leftOut[i] += mergedPartition.leftOut().get(i);
+        for (int i = 0; i < prunedByConstraint.length; i++) {
+            prunedByConstraint[i] += mergedPartition.leftOut().get(i);
         }
-        mergedPartition.expanded().forEach(this::add);
+        mergedPartition.expanded().forEach(this::addExpansionResult);
     }
 
-    private void add(Expanded expansionResult) {
-        generated += expansionResult.generated();
-        stopped += expansionResult.stopped();
-        processes.merge(
+    private void addExpansionResult(Expanded expansionResult) {
+        generatedStateCount += expansionResult.generated();
+        clockBlockedStateCount += expansionResult.stopped();
+        latestReportByProcess.merge(
                 expansionResult.process(),
                 expansionResult,
-                (previous, next) -> next.cells() >= previous.cells() ? next : previous);
-        var actions = expansionResult.coverage().actions();
-        for (int action = 0; action < actions.size(); action++) {
-            enabled[action] += actions.get(action).enabled();
-            var reasons = skipCounts.get(action);
-            actions.get(action)
+                (previousReport, newReport) ->
+                        newReport.cells() >= previousReport.cells() ? newReport : previousReport);
+        var actionCoverages = expansionResult.coverage().actions();
+        for (int actionIndex = 0; actionIndex < actionCoverages.size(); actionIndex++) {
+            enabledCountByAction[actionIndex] += actionCoverages.get(actionIndex).enabled();
+            var skipCountsByReason = skipCountsByAction.get(actionIndex);
+            actionCoverages
+                    .get(actionIndex)
                     .skipped()
-                    .forEach((reason, count) -> reasons.merge(reason, count, Long::sum));
+                    .forEach((skipReason, count) ->
+                            skipCountsByReason.merge(skipReason, count, Long::sum));
         }
     }
 
-    public long generated() {
-        return generated;
+    public long generatedStateCount() {
+        return generatedStateCount;
     }
 
     /// Returns the number of action evaluations in all processes.
-    public long cells() {
-        return tables.cells() + processes.values().stream().mapToLong(Expanded::cells).sum();
+    public long actionEvaluationCount() {
+        return transitionTables.cells()
+                + latestReportByProcess.values().stream().mapToLong(Expanded::cells).sum();
     }
 
-    public long bytes() {
-        return bytes;
+    public long writtenBytes() {
+        return writtenBytes;
     }
 
     @Override
     public Coverage coverage() {
-        var types = tables.instance().model().actions();
-        var actions = new ArrayList<Coverage.ActionCoverage>();
-        for (int action = 0; action < types.size(); action++) {
-            actions.add(
+        var actionTypes = transitionTables.instance().model().actions();
+        var actionCoverages = new ArrayList<Coverage.ActionCoverage>();
+        for (int actionIndex = 0; actionIndex < actionTypes.size(); actionIndex++) {
+            actionCoverages.add(
                     new Coverage.ActionCoverage(
-                            types.get(action).name(),
-                            enabled[action],
-                            newStates[action],
-                            skipCounts.get(action)));
+                            actionTypes.get(actionIndex).name(),
+                            enabledCountByAction[actionIndex],
+                            newStatesByAction[actionIndex],
+                            skipCountsByAction.get(actionIndex)));
         }
-        return new Coverage(actions, claims());
+        return new Coverage(actionCoverages, claimCoverages());
     }
 
-    private List<Coverage.ClaimCoverage> claims() {
-        var types = tables.instance().model().claims();
-        var claims = new ArrayList<Coverage.ClaimCoverage>();
-        for (int claim = 0; claim < types.size(); claim++) {
+    private List<Coverage.ClaimCoverage> claimCoverages() {
+        var claimTypes = transitionTables.instance().model().claims();
+        var claimCoverages = new ArrayList<Coverage.ClaimCoverage>();
+        for (int claimIndex = 0; claimIndex < claimTypes.size(); claimIndex++) {
             long evaluationCount = 0;
-            boolean hiddenCopies = false;
-            var premises = new TreeMap<String, Long>();
-            for (var process : processes.values()) {
-                if (!process.coverage().claims().isEmpty()) {
-                    var claimCoverage = process.coverage().claims().get(claim);
+            boolean hasHiddenPacketCopies = false;
+            var premiseCounts = new TreeMap<String, Long>();
+            for (var processReport : latestReportByProcess.values()) {
+                if (!processReport.coverage().claims().isEmpty()) {
+                    var claimCoverage = processReport.coverage().claims().get(claimIndex);
                     evaluationCount += claimCoverage.tuples();
-                    hiddenCopies |= claimCoverage.hiddenCopies();
+                    hasHiddenPacketCopies |= claimCoverage.hiddenCopies();
                     claimCoverage
                             .premises()
-                            .forEach((name, count) -> premises.merge(name, count, Long::sum));
+                            .forEach((premiseName, count) ->
+                                    premiseCounts.merge(premiseName, count, Long::sum));
                 }
             }
-            claims.add(
+            claimCoverages.add(
                     new Coverage.ClaimCoverage(
-                            types.get(claim).name(), evaluationCount, premises, hiddenCopies));
+                            claimTypes.get(claimIndex).name(),
+                            evaluationCount,
+                            premiseCounts,
+                            hasHiddenPacketCopies));
         }
-        return claims;
+        return claimCoverages;
     }
 
     @Override
-    public long stopped() {
-        return stopped;
+    public long clockBlockedStateCount() {
+        return clockBlockedStateCount;
     }
 
     @Override
-    public Edge.LeftOut leftOut(int constraint) {
-        var name = tables.instance().model().claims().get(constraint).name();
-        return new Edge.LeftOut(name, leftOut[constraints.indexOf(constraint)], false);
+    public Edge.LeftOut statesPrunedBy(int constraintIndex) {
+        var constraintName =
+                transitionTables.instance().model().claims().get(constraintIndex).name();
+        return new Edge.LeftOut(
+                constraintName,
+                prunedByConstraint[constraintIndexes.indexOf(constraintIndex)],
+                false);
     }
 }

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Manifest;
-import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.cluster.FinishedLevel;
 import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.cluster.ValueCoding;
@@ -28,49 +28,49 @@ import java.util.Optional;
 /// second folder. The manifest switches to that folder once the saved depth is reached.
 public final class LevelStore implements AutoCloseable {
 
-    private static final ImmutableLongArray NONE = ImmutableLongArray.of();
-    private static final String FOLDER = "level folder";
-    private static final String CHECKSUM = "level checksum";
+    private static final ImmutableLongArray EMPTY_COUNTS = ImmutableLongArray.of();
+    private static final String LEVEL_FOLDER_KEY = "level folder";
+    private static final String LEVEL_CHECKSUM_KEY = "level checksum";
 
-    private final ValueCoding coding;
-    private final Map<String, String> subject = new LinkedHashMap<>();
+    private final ValueCoding valueCoding;
+    private final Map<String, String> searchProperties = new LinkedHashMap<>();
     private final Optional<Checkpoints> checkpointOptions;
-    private final Optional<CheckpointFolder> checkpoint;
-    private LevelFiles files;
-    private int savedLevels;
+    private final Optional<CheckpointFolder> checkpointFolder;
+    private LevelFiles levelFiles;
+    private int savedLevelCount;
 
     /// The depth of the checkpoint that is being rechecked, or 0.
     private int recheckDepth;
 
     /// The checksum of the finished levels, excluding their states.
-    private long checksum;
+    private long finishedLevelsChecksum;
 
-    public LevelStore(Plan plan, Tables tables, ValueCoding coding) {
-        this.coding = coding;
+    public LevelStore(Plan plan, Tables transitionTables, ValueCoding valueCoding) {
+        this.valueCoding = valueCoding;
         checkpointOptions = plan.storage().checkpoints();
         if (checkpointOptions.isEmpty()) {
-            files = createTemporaryFiles();
-            checkpoint = Optional.empty();
+            levelFiles = createTemporaryFiles();
+            checkpointFolder = Optional.empty();
             return;
         }
-        subject.putAll(Subject.of(tables.instance(), plan));
+        searchProperties.putAll(SearchIdentity.describeSearch(transitionTables.instance(), plan));
         var folder = checkpointOptions.get().folder().toAbsolutePath();
-        files = LevelFiles.ofCheckpoint(folder);
+        levelFiles = LevelFiles.ofCheckpoint(folder);
         if (checkpointOptions.get().origin() == Checkpoints.Origin.ANEW) {
-            checkpoint = Optional.of(CheckpointFolder.create(folder));
-            files.delete();
+            checkpointFolder = Optional.of(CheckpointFolder.create(folder));
+            levelFiles.delete();
             return;
         }
-        var manifest = CheckpointFolder.read(folder);
-        if (!isOfCluster(manifest)) {
+        var manifest = CheckpointFolder.readManifest(folder);
+        if (!isClusterCheckpoint(manifest)) {
             throw new CheckpointException(
                     ("the checkpoint in %s was not written by a cluster search. Resume"
                                     + " it without a cluster.")
                             .formatted(folder));
         }
-        checkpoint = Optional.of(CheckpointFolder.reopen(folder));
+        checkpointFolder = Optional.of(CheckpointFolder.reopen(folder));
         try {
-            resume(manifest);
+            resumeFromManifest(manifest);
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -78,23 +78,24 @@ public final class LevelStore implements AutoCloseable {
     }
 
     /// Returns true if a cluster search wrote the manifest. Such a search has no journal.
-    public static boolean isOfCluster(Manifest manifest) {
-        return manifest.position().journalBytes() == 0;
+    public static boolean isClusterCheckpoint(Manifest manifest) {
+        return manifest.searchPosition().journalBytes() == 0;
     }
 
-    private void resume(Manifest manifest) {
-        var name = manifest.subject().get(FOLDER);
-        if (name != null && !files.folder().endsWith(name)) {
-            files = files.alternate();
+    private void resumeFromManifest(Manifest manifest) {
+        var levelFolderName = manifest.searchProperties().get(LEVEL_FOLDER_KEY);
+        if (levelFolderName != null && !levelFiles.folder().endsWith(levelFolderName)) {
+            levelFiles = levelFiles.alternate();
         }
-        if (Subject.needsRecheck(manifest.subject(), subject) || !checksumMatches(manifest)) {
-            recheckDepth = manifest.position().depth();
-            checksum = 0;
-            files = files.alternate();
-            files.delete();
+        if (SearchIdentity.codeMayHaveChanged(manifest.searchProperties(), searchProperties)
+                || !checksumMatches(manifest)) {
+            recheckDepth = manifest.searchPosition().depth();
+            finishedLevelsChecksum = 0;
+            levelFiles = levelFiles.alternate();
+            levelFiles.delete();
         } else {
-            savedLevels = manifest.position().depth();
-            files.alternate().delete();
+            savedLevelCount = manifest.searchPosition().depth();
+            levelFiles.alternate().delete();
         }
     }
 
@@ -103,21 +104,22 @@ public final class LevelStore implements AutoCloseable {
     ///
     /// @throws CheckpointException if a file is damaged
     private boolean checksumMatches(Manifest manifest) {
-        int partitions = read(1).partitions();
-        int depth = manifest.position().depth();
-        var total = "";
-        for (int level = 1; level <= depth; level++) {
-            files.verify(level, partitions, level == depth);
-            if (level == depth) {
-                total = totalChecksum(level, partitions);
+        int partitionCount = readLevelSummary(1).partitionCount();
+        int depth = manifest.searchPosition().depth();
+        var actualChecksum = "";
+        for (int searchLevel = 1; searchLevel <= depth; searchLevel++) {
+            levelFiles.verify(searchLevel, partitionCount, searchLevel == depth);
+            if (searchLevel == depth) {
+                actualChecksum = totalChecksum(searchLevel, partitionCount);
             }
-            checksum += files.checksum(level, partitions, false);
+            finishedLevelsChecksum += levelFiles.checksum(searchLevel, partitionCount, false);
         }
-        return total.equals(manifest.subject().get(CHECKSUM));
+        return actualChecksum.equals(manifest.searchProperties().get(LEVEL_CHECKSUM_KEY));
     }
 
-    private String totalChecksum(int lastLevel, int partitions) {
-        return Long.toHexString(checksum + files.checksum(lastLevel, partitions, true));
+    private String totalChecksum(int lastLevel, int partitionCount) {
+        return Long.toHexString(
+                finishedLevelsChecksum + levelFiles.checksum(lastLevel, partitionCount, true));
     }
 
     private static LevelFiles createTemporaryFiles() {
@@ -129,62 +131,83 @@ public final class LevelStore implements AutoCloseable {
         }
     }
 
-    public LevelFiles files() {
-        return files;
+    public LevelFiles levelFiles() {
+        return levelFiles;
     }
 
     /// Returns the number of finished levels in the checkpoint, or 0 for a new search.
-    public int saved() {
-        return savedLevels;
+    public int savedLevelCount() {
+        return savedLevelCount;
     }
 
     /// Reads the summary of a finished level.
-    public FinishedLevel read(int level) {
-        return coding.read(files.finished(level), FinishedLevel.class);
+    public FinishedLevel readLevelSummary(int searchLevel) {
+        return valueCoding.deserialize(levelFiles.finished(searchLevel), FinishedLevel.class);
     }
 
     /// Marks a level as finished, so that a resumed search starts after it.
-    public void finish(int level, FinishedLevel summary) {
-        files.finish(level, coding.write(summary.withoutValues()));
-        checkpoint.ifPresent(folder -> save(folder, level, summary));
-        if (level > 1) {
-            files.forgetStates(level - 1, summary.partitions());
+    public void finishLevel(int searchLevel, FinishedLevel summary) {
+        levelFiles.finish(searchLevel, valueCoding.serialize(summary.withoutModelValues()));
+        checkpointFolder.ifPresent(folder -> updateCheckpoint(folder, searchLevel, summary));
+        if (searchLevel > 1) {
+            levelFiles.forgetStates(searchLevel - 1, summary.partitionCount());
         }
     }
 
-    private void save(CheckpointFolder folder, int level, FinishedLevel summary) {
-        long expected = level <= recheckDepth ? files.alternate().count(level) : summary.found();
-        if (summary.found() != expected) {
+    private void updateCheckpoint(CheckpointFolder folder, int searchLevel, FinishedLevel summary) {
+        long expectedStateCount =
+                searchLevel <= recheckDepth
+                        ? levelFiles.alternate().count(searchLevel)
+                        : summary.newStateCount();
+        if (summary.newStateCount() != expectedStateCount) {
             throw CheckpointException.modelChanged(
                     "level %d has %d states, but its saved files have %d"
-                            .formatted(level, summary.found(), expected));
+                            .formatted(searchLevel, summary.newStateCount(), expectedStateCount));
         }
-        subject.put(FOLDER, String.valueOf(files.folder().getFileName()));
-        subject.put(CHECKSUM, totalChecksum(level, summary.partitions()));
-        checksum += files.checksum(level, summary.partitions(), false);
-        if (level >= recheckDepth) {
-            writeManifest(folder, level);
+        searchProperties.put(LEVEL_FOLDER_KEY, String.valueOf(levelFiles.folder().getFileName()));
+        searchProperties.put(
+                LEVEL_CHECKSUM_KEY, totalChecksum(searchLevel, summary.partitionCount()));
+        finishedLevelsChecksum += levelFiles.checksum(searchLevel, summary.partitionCount(), false);
+        if (searchLevel >= recheckDepth) {
+            writeManifest(folder, searchLevel);
         }
-        if (level == recheckDepth) {
+        if (searchLevel == recheckDepth) {
             recheckDepth = 0;
-            files.alternate().delete();
+            levelFiles.alternate().delete();
         }
     }
 
-    private void writeManifest(CheckpointFolder folder, int level) {
-        var position = new Manifest.Position(0, 0, 0, 0, new Manifest.Level(0, 0, 0), level);
-        var counts = new Manifest.Counts(0, 0, 0, 0, 0, NONE, NONE, NONE, NONE, NONE, 0);
+    private void writeManifest(CheckpointFolder folder, int searchLevel) {
+        var searchPosition =
+                new Manifest.SearchPosition(
+                        0, 0, 0, 0, new Manifest.LevelChunkRange(0, 0, 0), searchLevel);
+        var emptyCounts =
+                new Manifest.SearchCounts(
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        EMPTY_COUNTS,
+                        EMPTY_COUNTS,
+                        EMPTY_COUNTS,
+                        EMPTY_COUNTS,
+                        EMPTY_COUNTS,
+                        0);
         try {
-            folder.write(
+            folder.writeManifest(
                     new Manifest(
-                            subject, checkpointOptions.orElseThrow().request(), position, counts));
+                            searchProperties,
+                            checkpointOptions.orElseThrow().request(),
+                            searchPosition,
+                            emptyCounts));
         } catch (IOException e) {
-            throw new DiskException("cannot write the checkpoint in " + files.folder(), e);
+            throw new DiskException("cannot write the checkpoint in " + levelFiles.folder(), e);
         }
     }
 
     @Override
     public void close() {
-        checkpoint.ifPresentOrElse(CheckpointFolder::close, files::delete);
+        checkpointFolder.ifPresentOrElse(CheckpointFolder::close, levelFiles::delete);
     }
 }

@@ -1,11 +1,11 @@
 package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.cluster.LevelTask;
-import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.Worker;
-import dev.ironwright.explorer.store.Chunk;
+import dev.ironwright.explorer.search.SearchFindings;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -14,74 +14,77 @@ import dev.ironwright.explorer.tables.Tables;
 ///
 /// States are numbered by their index in the current chunk. A finding in a successor is
 /// attributed to its parent.
-final class SendingWorker extends Worker {
+final class SendingWorker extends SearchWorker {
 
-    private final Monitor monitor;
-    private final long openGoals;
+    private final Monitor claimMonitor;
+    private final long unreachedGoalBits;
     private final StateOutbox outbox;
-    private Chunk chunk = new Chunk(0, new PackedLayout(new int[0]));
+    private StateChunk currentChunk = new StateChunk(0, new PackedLayout(new int[0]));
 
     SendingWorker(
-            Tables tables,
-            Monitor monitor,
-            VisitedSet visited,
-            Findings findings,
+            Tables transitionTables,
+            Monitor claimMonitor,
+            VisitedSet visitedStates,
+            SearchFindings findings,
             LevelTask task,
             StateOutbox outbox) {
-        super(tables, monitor, visited, findings, task.deadlock());
-        this.monitor = monitor;
-        openGoals = task.goals();
+        super(transitionTables, claimMonitor, visitedStates, findings, task.deadlock());
+        this.claimMonitor = claimMonitor;
+        unreachedGoalBits = task.goals();
         this.outbox = outbox;
         assumeUncheckedParents();
     }
 
     /// Expands states and sends their successors.
-    void send(Chunk states) {
-        chunk = states;
-        expand(states);
+    void expandAndSend(StateChunk stateChunk) {
+        currentChunk = stateChunk;
+        expand(stateChunk);
     }
 
     /// Returns the fingerprint of a state in the chunk that is being expanded.
-    long fingerprint(long number) {
-        return chunk.fingerprint((int) number);
+    long fingerprintOf(long stateNumber) {
+        return currentChunk.fingerprint((int) stateNumber);
     }
 
     @Override
-    protected long store(int candidate) {
-        long parent = numbers[candidates.parent(candidate)];
+    protected long storeSuccessor(int candidateIndex) {
+        long parentStateNumber = parentStateNumbers[candidates.parentIndexOf(candidateIndex)];
 
-        outbox.add(
-                candidates.batch().fingerprint(candidate),
-                fingerprint(parent),
-                sleepSet(candidate),
-                candidates.action(candidate),
-                next.state());
-        return parent;
+        outbox.addSuccessor(
+                candidates.fingerprints().fingerprint(candidateIndex),
+                fingerprintOf(parentStateNumber),
+                sleepSetOf(candidateIndex),
+                candidates.actionIndexOf(candidateIndex),
+                successor.state());
+        return parentStateNumber;
     }
 
     @Override
-    protected void countPruned(int candidate) {
-        long violated = 0;
-        var constraints = monitor.constraints();
-        for (int i = 0; i < constraints.size(); i++) {
-            if (monitor.breaks(constraints.get(i), next)) {
-                violated |= 1L << i;
+    protected void countPrunedState(int candidateIndex) {
+        long violatedConstraintBits = 0;
+        var constraintIndexes = claimMonitor.constraints();
+        for (int i = 0; i < constraintIndexes.size(); i++) {
+            if (claimMonitor.breaks(constraintIndexes.get(i), successor)) {
+                violatedConstraintBits |= 1L << i;
             }
         }
-        outbox.addPruned(candidates.batch().fingerprint(candidate), violated, next.state());
+        outbox.addPrunedState(
+                candidates.fingerprints().fingerprint(candidateIndex),
+                violatedConstraintBits,
+                successor.state());
     }
 
     /// Bypasses the monitor's record of reached goals, so that a retried task reports them
     /// again.
     @Override
-    protected long goals() {
-        long reachedGoals = 0;
-        for (long remainingGoals = openGoals;
-                remainingGoals != 0;
-                remainingGoals &= remainingGoals - 1) {
-            int goal = Long.numberOfTrailingZeros(remainingGoals);
-            reachedGoals |= monitor.meets(goal, next) ? 1L << goal : 0;
+    protected long satisfiedGoalBits() {
+        long reachedGoalBits = 0;
+        for (long remainingGoalBits = unreachedGoalBits;
+                remainingGoalBits != 0;
+                remainingGoalBits &= remainingGoalBits - 1) {
+            int goalIndex = Long.numberOfTrailingZeros(remainingGoalBits);
+            reachedGoalBits |= claimMonitor.meets(goalIndex, successor) ? 1L << goalIndex : 0;
         }
-        return reachedGoals;
+        return reachedGoalBits;
     }
 }

@@ -4,7 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.cluster.LevelTask;
 import dev.ironwright.explorer.cluster.PartitionData;
-import dev.ironwright.explorer.cluster.StableStates;
+import dev.ironwright.explorer.cluster.PortableStateTranslator;
 import dev.ironwright.explorer.cluster.StateBlock;
 import dev.ironwright.explorer.cluster.StateOrigin;
 import dev.ironwright.explorer.tables.Tables;
@@ -24,108 +24,128 @@ import java.util.function.Consumer;
 public final class StateOutbox {
 
     /// The number of states at which a block is sent.
-    private static final int BLOCK_STATES = 1 << 14;
+    private static final int STATES_PER_BLOCK = 1 << 14;
 
-    private final Tables tables;
-    private final StableStates stableStates;
+    private final Tables transitionTables;
+    private final PortableStateTranslator stateTranslator;
     private final LevelTask task;
-    private final Consumer<StateBlock> onSending;
-    private final @Nullable StateBlock[] blocks;
-    private final StateBlock.Adder[] adders;
+    private final Consumer<StateBlock> beforeSend;
+    private final @Nullable StateBlock[] blocksByPartition;
+    private final StateBlock.StateAdder[] addersByPartition;
     private final int[] taggedState;
-    private final List<ImmutableLongArray> origins = new ArrayList<>();
-    private final Map<ImmutableLongArray, Integer> originIds = new HashMap<>();
+    private final List<ImmutableLongArray> originTags = new ArrayList<>();
+    private final Map<ImmutableLongArray, Integer> idsByOriginTag = new HashMap<>();
     private final List<PartitionData> completedBlocks = new ArrayList<>();
 
-    /// @param onSending called before each block is sent
+    /// @param beforeSend called before each block is sent
     StateOutbox(
-            Tables tables,
-            StableStates stableStates,
+            Tables transitionTables,
+            PortableStateTranslator stateTranslator,
             LevelTask task,
-            Consumer<StateBlock> onSending) {
-        this.tables = tables;
-        this.stableStates = stableStates;
+            Consumer<StateBlock> beforeSend) {
+        this.transitionTables = transitionTables;
+        this.stateTranslator = stateTranslator;
         this.task = task;
-        this.onSending = onSending;
-        blocks = new StateBlock[task.partitions()];
-        adders = new StateBlock.Adder[task.partitions()];
-        taggedState = new int[tables.width() + 1];
-        int actions = tables.instance().model().actions().size();
-        for (int action = -1; action < actions; action++) {
-            var _ = originId(StateOrigin.found(action));
+        this.beforeSend = beforeSend;
+        blocksByPartition = new StateBlock[task.partitions()];
+        addersByPartition = new StateBlock.StateAdder[task.partitions()];
+        taggedState = new int[transitionTables.width() + 1];
+        int actionCount = transitionTables.instance().model().actions().size();
+        for (int actionIndex = -1; actionIndex < actionCount; actionIndex++) {
+            var _ = internOriginTag(StateOrigin.tagForAction(actionIndex));
         }
     }
 
-    private int originId(ImmutableLongArray origin) {
-        return originIds.computeIfAbsent(
-                origin,
+    private int internOriginTag(ImmutableLongArray originTag) {
+        return idsByOriginTag.computeIfAbsent(
+                originTag,
                 _ -> {
-                    origins.add(origin);
-                    return origins.size() - 1;
+                    originTags.add(originTag);
+                    return originTags.size() - 1;
                 });
     }
 
-    private final class Names implements StateBlock.Names {
+    private final class TaggedKeyMapping implements StateBlock.PortableKeyMapping {
 
         @Override
-        public int column(int index) {
-            return index == 0 ? stableStates.columns() : stableStates.column(index - 1);
+        public int portableColumnOf(int slotIndex) {
+            return slotIndex == 0
+                    ? stateTranslator.columnCount()
+                    : stateTranslator.columnOfSlot(slotIndex - 1);
         }
 
         @Override
-        public ImmutableLongArray name(int index, int id) {
-            return index == 0 ? origins.get(id) : stableStates.name(index - 1, id);
+        public ImmutableLongArray portableKeyOf(int slotIndex, int valueId) {
+            return slotIndex == 0
+                    ? originTags.get(valueId)
+                    : stateTranslator.portableKeyOf(slotIndex - 1, valueId);
         }
     }
 
     /// Queues a successor.
     ///
-    /// @param predecessor the fingerprint of its predecessor
-    /// @param action the index of the action that produced it, or -1
-    public void add(long fingerprint, long predecessor, long sleepSet, int action, int[] state) {
-        put(fingerprint, predecessor, sleepSet, action + 1, state);
+    /// @param predecessorFingerprint the fingerprint of its predecessor
+    /// @param actionIndex the index of the action that produced it, or -1
+    public void addSuccessor(
+            long fingerprint,
+            long predecessorFingerprint,
+            long sleepSet,
+            int actionIndex,
+            int[] state) {
+        bufferState(fingerprint, predecessorFingerprint, sleepSet, actionIndex + 1, state);
     }
 
     /// Queues a pruned state, which is only counted.
-    void addPruned(long fingerprint, long constraints, int[] state) {
-        put(fingerprint, 0, 0, originId(StateOrigin.leftOut(constraints)), state);
+    void addPrunedState(long fingerprint, long violatedConstraintBits, int[] state) {
+        bufferState(
+                fingerprint,
+                0,
+                0,
+                internOriginTag(StateOrigin.tagForPrunedState(violatedConstraintBits)),
+                state);
     }
 
-    private void put(long fingerprint, long predecessor, long sleepSet, int origin, int[] state) {
-        int to = task.partitionOf(fingerprint);
-        var block = blocks[to];
+    private void bufferState(
+            long fingerprint,
+            long predecessorFingerprint,
+            long sleepSet,
+            int originTagId,
+            int[] state) {
+        int targetPartition = task.partitionOf(fingerprint);
+        var block = blocksByPartition[targetPartition];
         if (block == null) {
             block = new StateBlock();
-            blocks[to] = block;
-            adders[to] = block.adder(new Names());
+            blocksByPartition[targetPartition] = block;
+            addersByPartition[targetPartition] = block.newStateAdder(new TaggedKeyMapping());
         }
-        int slots = tables.slots();
-        taggedState[0] = origin;
-        System.arraycopy(state, 0, taggedState, 1, slots);
-        adders[to].add(fingerprint, predecessor, sleepSet, taggedState, slots + 1);
-        if (block.size() == BLOCK_STATES) {
-            send(to);
+        int slotCount = transitionTables.slots();
+        taggedState[0] = originTagId;
+        System.arraycopy(state, 0, taggedState, 1, slotCount);
+        addersByPartition[targetPartition].add(
+                fingerprint, predecessorFingerprint, sleepSet, taggedState, slotCount + 1);
+        if (block.size() == STATES_PER_BLOCK) {
+            flushPartition(targetPartition);
         }
     }
 
-    private void send(int partition) {
-        var block = blocks[partition];
+    private void flushPartition(int partitionIndex) {
+        var block = blocksByPartition[partitionIndex];
         if (block != null) {
-            onSending.accept(block);
-            completedBlocks.add(new PartitionData(partition, true, block.toBytes()));
-            blocks[partition] = null;
+            beforeSend.accept(block);
+            completedBlocks.add(new PartitionData(partitionIndex, true, block.toBytes()));
+            blocksByPartition[partitionIndex] = null;
         }
     }
 
     /// Flushes all partial blocks.
-    public void close() {
-        for (int partition = 0; partition < blocks.length; partition++) {
-            send(partition);
+    public void flushAll() {
+        for (int partitionIndex = 0; partitionIndex < blocksByPartition.length; partitionIndex++) {
+            flushPartition(partitionIndex);
         }
     }
 
     /// Removes and returns the completed blocks.
-    public List<PartitionData> take() {
+    public List<PartitionData> drainCompletedBlocks() {
         var readyBlocks = List.copyOf(completedBlocks);
         completedBlocks.clear();
         return readyBlocks;

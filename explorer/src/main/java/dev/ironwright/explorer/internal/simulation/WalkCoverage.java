@@ -15,46 +15,53 @@ import java.util.Set;
 /// Counts the transitions taken and the distinct host states visited during random simulation.
 final class WalkCoverage {
 
-    private final Tables tables;
-    private final Map<Long, Integer> steps = new HashMap<>();
-    private final Set<Long> hostStates = new HashSet<>();
-    private final long[] actions;
+    private final Tables transitionTables;
+    private final Map<Long, Integer> timesTakenByTransition = new HashMap<>();
+    private final Set<Long> visitedHostStates = new HashSet<>();
+    private final long[] timesTakenByAction;
 
-    WalkCoverage(Tables tables) {
-        this.tables = tables;
-        actions = new long[tables.instance().model().actions().size()];
+    WalkCoverage(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        timesTakenByAction = new long[transitionTables.instance().model().actions().size()];
     }
 
-    private static long key(Row row, int transition) {
-        return (long) row.id() << Integer.SIZE | transition;
+    private static long transitionKey(Row transitionRow, int transitionIndex) {
+        return (long) transitionRow.id() << Integer.SIZE | transitionIndex;
     }
 
     /// Returns how often a transition of a row has been taken.
-    int timesTaken(Row row, int transition) {
-        return steps.getOrDefault(key(row, transition), 0);
+    int timesTaken(Row transitionRow, int transitionIndex) {
+        return timesTakenByTransition.getOrDefault(
+                transitionKey(transitionRow, transitionIndex), 0);
     }
 
-    void take(Row row, int transition) {
-        steps.merge(key(row, transition), 1, Integer::sum);
-        Event event = row.event(transition);
+    void recordTransition(Row transitionRow, int transitionIndex) {
+        timesTakenByTransition.merge(
+                transitionKey(transitionRow, transitionIndex), 1, Integer::sum);
+        Event event = transitionRow.event(transitionIndex);
         if (event.action() >= 0) {
-            actions[event.action()]++;
+            timesTakenByAction[event.action()]++;
         }
     }
 
-    void enter(int[] state) {
-        for (int host = 0; host < tables.hosts(); host++) {
-            hostStates.add((long) host << Integer.SIZE | state[host]);
+    void recordState(int[] state) {
+        for (int hostIndex = 0; hostIndex < transitionTables.hosts(); hostIndex++) {
+            visitedHostStates.add((long) hostIndex << Integer.SIZE | state[hostIndex]);
         }
     }
 
-    /// @param goals the names of the reached goals
-    WalkReport.Reach reach(List<String> goals) {
-        var byName = new LinkedHashMap<String, Long>();
-        var types = tables.instance().model().actions();
-        for (int action = 0; action < actions.length; action++) {
-            byName.put(types.get(action).name(), actions[action]);
+    /// @param reachedGoalNames the names of the reached goals
+    WalkReport.Reach toCoverageSummary(List<String> reachedGoalNames) {
+        var countsByActionName = new LinkedHashMap<String, Long>();
+        var actionTypes = transitionTables.instance().model().actions();
+        for (int actionIndex = 0; actionIndex < timesTakenByAction.length; actionIndex++) {
+            countsByActionName.put(
+                    actionTypes.get(actionIndex).name(), timesTakenByAction[actionIndex]);
         }
-        return new WalkReport.Reach(hostStates.size(), steps.size(), byName, goals);
+        return new WalkReport.Reach(
+                visitedHostStates.size(),
+                timesTakenByTransition.size(),
+                countsByActionName,
+                reachedGoalNames);
     }
 }

@@ -1,4 +1,5 @@
-/// Checks claims on random executions instead of searching exhaustively. Start at [RandomWalks].
+/// Checks claims on random executions instead of searching exhaustively. Start at
+/// [RandomWalkSimulator].
 @NullMarked
 package dev.ironwright.explorer.internal.simulation;
 

@@ -11,37 +11,38 @@ public sealed interface ExecutionEnd {
 
     /// The last state or step of the trace violates a claim.
     ///
-    /// @param claim the claim's index in the model
-    record Violates(int claim) implements ExecutionEnd {}
+    /// @param claimIndex the claim's index in the model
+    record ViolatesClaim(int claimIndex) implements ExecutionEnd {}
 
     /// The last state of the trace is the first to satisfy a reachability goal.
     ///
-    /// @param goal the goal's index in [Monitor#goalNames]
-    record ReachesGoal(int goal) implements ExecutionEnd {}
+    /// @param goalIndex the goal's index in [Monitor#goalNames]
+    record ReachesGoal(int goalIndex) implements ExecutionEnd {}
 
     /// The trace ends in a deadlock: a non-final state in which at most faults are enabled.
     record Deadlock() implements ExecutionEnd {}
 
     /// Returns the first claim violated by a state or the step to it, or [Monitor#NONE].
-    static int violatedClaim(Monitor monitor, Arrival arrival) {
-        int claim = monitor.violation(arrival);
-        boolean step = arrival.before() != null && monitor.watchesSteps();
-        int stepClaim = step ? monitor.stepViolation(arrival) : Monitor.NONE;
-        if (claim == Monitor.NONE || stepClaim == Monitor.NONE) {
-            return Math.max(claim, stepClaim);
+    static int firstViolatedClaimIndex(Monitor claimMonitor, Arrival successor) {
+        int claimIndex = claimMonitor.violation(successor);
+        boolean checksStepClaims = successor.before() != null && claimMonitor.watchesSteps();
+        int stepClaimIndex =
+                checksStepClaims ? claimMonitor.stepViolation(successor) : Monitor.NONE;
+        if (claimIndex == Monitor.NONE || stepClaimIndex == Monitor.NONE) {
+            return Math.max(claimIndex, stepClaimIndex);
         }
-        return Math.min(claim, stepClaim);
+        return Math.min(claimIndex, stepClaimIndex);
     }
 
     /// Returns true if the state is a deadlock.
-    static boolean isDeadlock(Tables tables, Monitor monitor, int[] state) {
-        var rows = new Row[tables.rowsAtMost()];
-        int rowCount = tables.rowsOf(state, rows);
-        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
-            if (rows[rowIndex].progresses()) {
+    static boolean isDeadlock(Tables transitionTables, Monitor claimMonitor, int[] state) {
+        var transitionRows = new Row[transitionTables.rowsAtMost()];
+        int transitionRowCount = transitionTables.rowsOf(state, transitionRows);
+        for (int rowIndex = 0; rowIndex < transitionRowCount; rowIndex++) {
+            if (transitionRows[rowIndex].progresses()) {
                 return false;
             }
         }
-        return !monitor.isFinal(state) && !tables.waitsForClocks(state);
+        return !claimMonitor.isFinal(state) && !transitionTables.waitsForClocks(state);
     }
 }

@@ -8,6 +8,6 @@ public interface PredecessorLookup {
 
     /// Returns the index of the initial state, followed by the index of each transition taken.
     ///
-    /// @param state the state number
-    List<Integer> of(long state);
+    /// @param stateNumber the state number
+    List<Integer> transitionIndexesTo(long stateNumber);
 }

@@ -4,7 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.internal.trace.Paths.Path;
+import dev.ironwright.explorer.internal.trace.PathBuilder.StatePath;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
@@ -30,30 +30,32 @@ import java.util.Optional;
 public final class TraceShrinker {
 
     /// The maximum total number of replayed steps.
-    private static final long MAX_STEPS = 2_000_000;
+    private static final long MAX_REPLAYED_STEPS = 2_000_000;
 
-    private final Tables tables;
-    private final Monitor monitor;
+    private final Tables transitionTables;
+    private final Monitor claimMonitor;
     private final ExecutionEnd requiredOutcome;
-    private final Row[] rows;
-    private final Arrival next;
-    private long replayedSteps;
+    private final Row[] transitionRows;
+    private final Arrival successor;
+    private long replayedStepCount;
 
-    public TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd requiredOutcome) {
-        this.tables = tables;
-        this.monitor = monitor;
+    public TraceShrinker(
+            Tables transitionTables, Monitor claimMonitor, ExecutionEnd requiredOutcome) {
+        this.transitionTables = transitionTables;
+        this.claimMonitor = claimMonitor;
         this.requiredOutcome = requiredOutcome;
-        rows = new Row[tables.rowsAtMost()];
-        next = new Arrival(tables.width());
+        transitionRows = new Row[transitionTables.rowsAtMost()];
+        successor = new Arrival(transitionTables.width());
     }
 
     /// A step to replay, matched by host, action and received packet, regardless of the packets
     /// it sends.
-    private record StepPattern(Object host, Object action, Object received, int event) {
+    private record StepPattern(Object host, Object action, Object receivedPacket, int eventId) {
 
         static StepPattern of(Event event) {
-            return event.step() instanceof Step.Taken taken
-                    ? new StepPattern(taken.host(), taken.action(), taken.received(), event.id())
+            return event.step() instanceof Step.Taken hostStep
+                    ? new StepPattern(
+                            hostStep.host(), hostStep.action(), hostStep.received(), event.id())
                     : new StepPattern(event.step(), "", "", event.id());
         }
 
@@ -61,80 +63,87 @@ public final class TraceShrinker {
             var eventPattern = of(event);
             return host.equals(eventPattern.host)
                     && action.equals(eventPattern.action)
-                    && received.equals(eventPattern.received);
+                    && receivedPacket.equals(eventPattern.receivedPacket);
         }
     }
 
     /// Returns the shortest path found, which may equal the original.
-    public Path shrink(Path path) {
-        var shortestPath = shortcut(path);
-        int before;
+    public StatePath shrink(StatePath path) {
+        var shortestPath = removeDetours(path);
+        int lengthBefore;
         do {
-            before = shortestPath.events().size();
-            shortestPath = shortcut(deltaDebug(shortestPath));
-        } while (shortestPath.events().size() < before && replayedSteps < MAX_STEPS);
+            lengthBefore = shortestPath.events().size();
+            shortestPath = removeDetours(deltaDebug(shortestPath));
+        } while (shortestPath.events().size() < lengthBefore
+                && replayedStepCount < MAX_REPLAYED_STEPS);
         return shortestPath;
     }
 
-    private Path deltaDebug(Path path) {
+    private StatePath deltaDebug(StatePath path) {
         var shortestPath = path;
         for (int rangeLength = Math.max(1, path.events().size() / 2);
                 ;
                 rangeLength = Math.max(1, rangeLength / 2)) {
-            int size = shortestPath.events().size();
+            int lengthBefore = shortestPath.events().size();
             shortestPath = removeRanges(shortestPath, rangeLength);
-            boolean converged = rangeLength == 1 && shortestPath.events().size() == size;
-            if (converged || replayedSteps >= MAX_STEPS) {
+            boolean hasConverged = rangeLength == 1 && shortestPath.events().size() == lengthBefore;
+            if (hasConverged || replayedStepCount >= MAX_REPLAYED_STEPS) {
                 return shortestPath;
             }
         }
     }
 
-    private Path removeRanges(Path path, int rangeLength) {
-        var best = path;
-        for (int to = best.events().size();
-                to > 0 && replayedSteps < MAX_STEPS;
-                to -= rangeLength) {
-            int end = Math.min(to, best.events().size());
-            best = without(best, Math.max(0, end - rangeLength), end).orElse(best);
+    private StatePath removeRanges(StatePath path, int rangeLength) {
+        var shortestPath = path;
+        for (int rangeEnd = shortestPath.events().size();
+                rangeEnd > 0 && replayedStepCount < MAX_REPLAYED_STEPS;
+                rangeEnd -= rangeLength) {
+            int clampedRangeEnd = Math.min(rangeEnd, shortestPath.events().size());
+            shortestPath =
+                    replayWithoutRange(
+                                    shortestPath,
+                                    Math.max(0, clampedRangeEnd - rangeLength),
+                                    clampedRangeEnd)
+                            .orElse(shortestPath);
         }
-        return best;
+        return shortestPath;
     }
 
-    private Optional<Path> without(Path path, int from, int to) {
-        var patterns = new ArrayList<StepPattern>();
+    private Optional<StatePath> replayWithoutRange(StatePath path, int rangeStart, int rangeEnd) {
+        var stepPatterns = new ArrayList<StepPattern>();
         for (int i = 0; i < path.events().size(); i++) {
-            if (i < from || i >= to) {
-                patterns.add(StepPattern.of(path.events().get(i)));
+            if (i < rangeStart || i >= rangeEnd) {
+                stepPatterns.add(StepPattern.of(path.events().get(i)));
             }
         }
-        return replay(path.states().getFirst(), patterns)
-                .filter(shorter -> shorter.events().size() < path.events().size());
+        return replaySteps(path.states().getFirst(), stepPatterns)
+                .filter(replayedPath -> replayedPath.events().size() < path.events().size());
     }
 
     /// Replays the given steps from an initial state, skipping any that is disabled. Returns
     /// the path as soon as it reaches the required outcome, or empty if it never does.
-    private Optional<Path> replay(int[] initial, List<StepPattern> patterns) {
-        var path = new Path(new ArrayList<>(), new ArrayList<>());
-        path.states().add(initial);
-        var first = Arrival.at(initial);
-        if (endsHere(first)) {
+    private Optional<StatePath> replaySteps(int[] initialState, List<StepPattern> stepPatterns) {
+        var path = new StatePath(new ArrayList<>(), new ArrayList<>());
+        path.states().add(initialState);
+        var startState = Arrival.at(initialState);
+        if (hasRequiredOutcome(startState)) {
             return Optional.of(path);
         }
-        if (!monitor.admits(first)) {
+        if (!claimMonitor.admits(startState)) {
             return Optional.empty();
         }
-        for (var step : patterns) {
-            replayedSteps++;
-            if (tryStep(path, step)) {
-                var last = Arrival.of(secondToLastState(path), path.last());
-                if (endsHere(last)) {
+        for (var stepPattern : stepPatterns) {
+            replayedStepCount++;
+            if (tryStep(path, stepPattern)) {
+                var lastState = Arrival.of(secondToLastState(path), path.lastState());
+                if (hasRequiredOutcome(lastState)) {
                     return Optional.of(path);
                 }
-                if (!monitor.admits(last)) {
+                if (!claimMonitor.admits(lastState)) {
                     path.states().removeLast();
                     path.events().removeLast();
-                } else if (ExecutionEnd.violatedClaim(monitor, last) != Monitor.NONE) {
+                } else if (ExecutionEnd.firstViolatedClaimIndex(claimMonitor, lastState)
+                        != Monitor.NONE) {
                     return Optional.empty();
                 }
             }
@@ -142,81 +151,91 @@ public final class TraceShrinker {
         return Optional.empty();
     }
 
-    private static int[] secondToLastState(Path path) {
+    private static int[] secondToLastState(StatePath path) {
         return path.states().get(path.states().size() - 2);
     }
 
-    private boolean endsHere(Arrival last) {
+    private boolean hasRequiredOutcome(Arrival lastState) {
         return switch (requiredOutcome) {
-            case ExecutionEnd.Violates(var claim) -> monitor.breaks(claim, last);
-            case ExecutionEnd.ReachesGoal(var goal) ->
-                    monitor.admits(last) && monitor.meets(goal, last);
+            case ExecutionEnd.ViolatesClaim(var claimIndex) ->
+                    claimMonitor.breaks(claimIndex, lastState);
+            case ExecutionEnd.ReachesGoal(var goalIndex) ->
+                    claimMonitor.admits(lastState) && claimMonitor.meets(goalIndex, lastState);
             case ExecutionEnd.Deadlock _ ->
-                    monitor.admits(last) && ExecutionEnd.isDeadlock(tables, monitor, last.state());
+                    claimMonitor.admits(lastState)
+                            && ExecutionEnd.isDeadlock(
+                                    transitionTables, claimMonitor, lastState.state());
         };
     }
 
-    private boolean tryStep(Path path, StepPattern step) {
-        var state = path.last();
-        int rowCount = tables.rowsOf(state, rows);
-        Row bestRow = null;
-        int stateIndex = -1;
-        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
-            for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
-                var event = rows[rowIndex].event(transition);
-                if (event.id() == step.event || bestRow == null && step.matches(event)) {
-                    bestRow = rows[rowIndex];
-                    stateIndex = transition;
+    private boolean tryStep(StatePath path, StepPattern stepPattern) {
+        var state = path.lastState();
+        int transitionRowCount = transitionTables.rowsOf(state, transitionRows);
+        Row matchingRow = null;
+        int matchingTransitionIndex = -1;
+        for (int rowIndex = 0; rowIndex < transitionRowCount; rowIndex++) {
+            for (int transitionIndex = 0;
+                    transitionIndex < transitionRows[rowIndex].size();
+                    transitionIndex++) {
+                var event = transitionRows[rowIndex].event(transitionIndex);
+                if (event.id() == stepPattern.eventId
+                        || matchingRow == null && stepPattern.matches(event)) {
+                    matchingRow = transitionRows[rowIndex];
+                    matchingTransitionIndex = transitionIndex;
                 }
             }
         }
-        if (bestRow == null) {
+        if (matchingRow == null) {
             return false;
         }
-        tables.apply(state, bestRow, stateIndex, next);
-        path.states().add(next.state().clone());
-        path.events().add(bestRow.event(stateIndex));
+        transitionTables.apply(state, matchingRow, matchingTransitionIndex, successor);
+        path.states().add(successor.state().clone());
+        path.events().add(matchingRow.event(matchingTransitionIndex));
         return true;
     }
 
     /// A predecessor link in the shortest-path search over the states of a trace.
-    private record Reached(int from, Event event) {}
+    private record IncomingEdge(int sourceStateIndex, Event event) {}
 
     /// Returns the shortest path that visits only states of `path` and ends with the same step
     /// as `path`.
-    private Path shortcut(Path path) {
-        int last = path.events().size() - 1;
-        if (last < 1) {
+    private StatePath removeDetours(StatePath path) {
+        int lastStepIndex = path.events().size() - 1;
+        if (lastStepIndex < 1) {
             return path;
         }
-        var indexes = ArrayListMultimap.<Long, Integer>create();
-        for (int i = 0; i <= last; i++) {
+        var stateIndexByFingerprint = ArrayListMultimap.<Long, Integer>create();
+        for (int i = 0; i <= lastStepIndex; i++) {
             var state = path.states().get(i);
-            var candidates = indexes.get(tables.fingerprint(state));
+            var candidates = stateIndexByFingerprint.get(transitionTables.fingerprint(state));
             if (indexOf(state, path, candidates) < 0) {
                 candidates.add(i);
             }
         }
-        var goalState = path.states().get(last);
-        int goal = indexOf(goalState, path, indexes.get(tables.fingerprint(goalState)));
-        var reachedByIndex = reached(path, indexes, goal);
-        var shorterPath = new Path(new ArrayList<>(), new ArrayList<>());
-        int stateIndex = goal;
+        var goalState = path.states().get(lastStepIndex);
+        int targetStateIndex =
+                indexOf(
+                        goalState,
+                        path,
+                        stateIndexByFingerprint.get(transitionTables.fingerprint(goalState)));
+        var incomingEdgeByState = reached(path, stateIndexByFingerprint, targetStateIndex);
+        var shorterPath = new StatePath(new ArrayList<>(), new ArrayList<>());
+        int stateIndex = targetStateIndex;
         while (stateIndex != 0) {
-            var step = Objects.requireNonNull(reachedByIndex.get(stateIndex));
+            var incomingEdge = Objects.requireNonNull(incomingEdgeByState.get(stateIndex));
             shorterPath.states().addFirst(path.states().get(stateIndex));
-            shorterPath.events().addFirst(step.event);
-            stateIndex = step.from;
+            shorterPath.events().addFirst(incomingEdge.event);
+            stateIndex = incomingEdge.sourceStateIndex;
         }
         shorterPath.states().addFirst(path.states().getFirst());
-        shorterPath.states().add(path.last());
+        shorterPath.states().add(path.lastState());
         shorterPath.events().add(path.events().getLast());
         return shorterPath;
     }
 
     /// Returns the candidate at which a state appears in a path, or -1. Compares entire states,
     /// because a fingerprint collision must not create an impossible step.
-    private static int indexOf(int[] state, Path path, List<Integer> candidates) {
+    private static int indexOf(int[] state, StatePath path, List<Integer> candidates) {
         for (int candidate : candidates) {
             if (Arrays.equals(state, path.states().get(candidate))) {
                 return candidate;
@@ -226,28 +245,34 @@ public final class TraceShrinker {
     }
 
     /// @param indexes the index of each distinct state of the path, by fingerprint
-    private Map<Integer, Reached> reached(
-            Path path, ListMultimap<Long, Integer> indexes, int goal) {
-        var reachedByIndex = new HashMap<Integer, Reached>();
+    private Map<Integer, IncomingEdge> reached(
+            StatePath path, ListMultimap<Long, Integer> indexes, int goal) {
+        var reachedByIndex = new HashMap<Integer, IncomingEdge>();
         var visited = new HashSet<Integer>(List.of(0));
         var queue = new ArrayDeque<Integer>(List.of(0));
         while (!queue.isEmpty() && !visited.contains(goal)) {
             int from = queue.removeFirst();
             var state = path.states().get(from);
-            long fingerprint = tables.fingerprint(state);
-            int rowCount = tables.rowsOf(state, rows);
+            long fingerprint = transitionTables.fingerprint(state);
+            int rowCount = transitionTables.rowsOf(state, transitionRows);
             for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
-                for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
+                for (int transition = 0;
+                        transition < transitionRows[rowIndex].size();
+                        transition++) {
                     var candidates =
                             indexes.get(
-                                    fingerprint + tables.change(state, rows[rowIndex], transition));
+                                    fingerprint
+                                            + transitionTables.change(
+                                                    state, transitionRows[rowIndex], transition));
                     if (candidates.isEmpty()) {
                         continue;
                     }
-                    tables.apply(state, rows[rowIndex], transition, next);
-                    int to = indexOf(next.state(), path, candidates);
+                    transitionTables.apply(state, transitionRows[rowIndex], transition, successor);
+                    int to = indexOf(successor.state(), path, candidates);
                     if (to >= 0 && visited.add(to)) {
-                        reachedByIndex.put(to, new Reached(from, rows[rowIndex].event(transition)));
+                        reachedByIndex.put(
+                                to,
+                                new IncomingEdge(from, transitionRows[rowIndex].event(transition)));
                         queue.add(to);
                     }
                 }

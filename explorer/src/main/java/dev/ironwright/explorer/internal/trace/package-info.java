@@ -1,4 +1,4 @@
-/// Reconstructs, shortens and simplifies counterexample traces. Start at [Paths].
+/// Reconstructs, shortens and simplifies counterexample traces. Start at [PathBuilder].
 @NullMarked
 package dev.ironwright.explorer.internal.trace;
 

@@ -8,15 +8,15 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Storage.Identity;
-import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.search.DefaultMonitor;
-import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchContext;
-import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.SearchFindings;
+import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Network;
@@ -54,8 +54,8 @@ class SharedFingerprintsTest {
     }
 
     private static long distinct(Tables tables, Plan plan, StateReduction reduction) {
-        try (var search = new BreadthFirst(context(tables, plan), reduction)) {
-            return search.run().census().distinct();
+        try (var search = new BreadthFirstSearch(context(tables, plan), reduction)) {
+            return search.run().searchStatistics().distinct();
         }
     }
 
@@ -63,29 +63,30 @@ class SharedFingerprintsTest {
     private record MaskedFingerprints(Tables tables, long mask) implements StateReduction {
 
         @Override
-        public Worker worker(
-                Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
-            return new Worker(tables, monitor, visited, findings, deadlock) {
+        public SearchWorker newWorker(
+                Monitor monitor, VisitedSet visited, SearchFindings findings, boolean deadlock) {
+            return new SearchWorker(tables, monitor, visited, findings, deadlock) {
                 @Override
-                protected long successor(int parent, Moves rows, int move, long fingerprint) {
-                    return super.successor(parent, rows, move, fingerprint) & mask;
+                protected long successorKeyOf(int parent, Moves rows, int move, long fingerprint) {
+                    return super.successorKeyOf(parent, rows, move, fingerprint) & mask;
                 }
             };
         }
 
         @Override
-        public long key(int[] state, Tables read) {
+        public long visitedSetKey(int[] state, Tables read) {
             return read.fingerprint(state) & mask;
         }
 
         @Override
-        public int[] representative(int[] state) {
+        public int[] representativeState(int[] state) {
             return state;
         }
 
         @Override
-        public Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial) {
-            return new Paths(tables, predecessorLookup, initial);
+        public PathBuilder newPathBuilder(
+                PredecessorLookup predecessorLookup, List<int[]> initial) {
+            return new PathBuilder(tables, predecessorLookup, initial);
         }
     }
 }

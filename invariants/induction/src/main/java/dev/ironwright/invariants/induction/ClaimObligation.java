@@ -4,11 +4,11 @@ import java.util.Optional;
 
 /// A proof obligation: an action preserves a claim, or the invariants imply the claim.
 ///
-/// @param action the name of the action; empty for an implication
-record ClaimObligation(String claim, Optional<String> action) {
+/// @param actionName the name of the action; empty for an implication
+record ClaimObligation(String claimName, Optional<String> actionName) {
 
     @Override
     public String toString() {
-        return action.map(name -> claim + " after " + name).orElse(claim);
+        return actionName.map(name -> claimName + " after " + name).orElse(claimName);
     }
 }

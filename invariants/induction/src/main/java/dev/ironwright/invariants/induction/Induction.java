@@ -8,7 +8,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
-import dev.ironwright.invariants.induction.inference.Inferrer;
+import dev.ironwright.invariants.induction.inference.InvariantInferrer;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.protocols.model.Instance;
 
@@ -27,10 +27,10 @@ public final class Induction {
 
         /// Reports that work on the next obligation begins.
         ///
-        /// @param done the number of obligations decided so far
-        /// @param total the total number of obligations; 0 if it is not known yet
-        /// @param task a description of the current task
-        void on(int done, int total, String task);
+        /// @param decidedCount the number of obligations decided so far
+        /// @param obligationCount the total number of obligations; 0 if it is not known yet
+        /// @param taskDescription a description of the current task
+        void onProgress(int decidedCount, int obligationCount, String taskDescription);
     }
 
     /// Decides whether the invariants hold initially, whether every step preserves them, and
@@ -48,14 +48,17 @@ public final class Induction {
             Instance instance, InductionRequest request, Control control, Listener listener) {
         var budget = new TimeBudget(request.limits(), control);
         var slicedInstance =
-                new RelevantModel(instance).to(request.invariants(), request.properties(), true);
+                new ModelSlicer(instance)
+                        .sliceTo(request.invariantNames(), request.propertyNames(), true);
         var results = new InductionResults(slicedInstance, request, budget);
-        results.expectRefinements(instance.model());
+        results.markRefinementsUnchecked(instance.model());
         HangGuard.runWithWatchdog(
                 Plan.DEFAULT.stepTime(),
                 budget,
-                () -> new Obligations(slicedInstance, request, budget, results, listener).decide());
-        return results.report();
+                () ->
+                        new ObligationChecker(slicedInstance, request, budget, results, listener)
+                                .decideAll());
+        return results.buildReport();
     }
 
     /// Searches for lemmas that make the properties inductive, ignoring the model's other claims.
@@ -69,17 +72,18 @@ public final class Induction {
             Instance instance,
             InferenceRequest request,
             Control control,
-            Consumer<String> progress) {
+            Consumer<String> progressListener) {
         var budget = new TimeBudget(request.limits(), control);
-        var slicedInstance = new RelevantModel(instance).to(request.properties(), List.of(), false);
+        var slicedInstance =
+                new ModelSlicer(instance).sliceTo(request.propertyNames(), List.of(), false);
         var inferrer =
-                new Inferrer(
+                new InvariantInferrer(
                         slicedInstance,
                         request,
                         budget,
                         LemmaFinder.takenNames(instance.model()),
-                        progress);
+                        progressListener);
         HangGuard.runWithWatchdog(Plan.DEFAULT.stepTime(), budget, inferrer::run);
-        return inferrer.outcome();
+        return inferrer.bestOutcomeSoFar();
     }
 }

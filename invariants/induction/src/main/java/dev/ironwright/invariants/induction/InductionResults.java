@@ -4,8 +4,8 @@ import dev.ironwright.invariants.induction.InductionReport.Consecution;
 import dev.ironwright.invariants.induction.InductionReport.Implication;
 import dev.ironwright.invariants.induction.InductionReport.Initiation;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.domain.DomainSize;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
-import dev.ironwright.invariants.induction.domain.Size;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.Refinement;
@@ -29,21 +29,22 @@ final class InductionResults {
     private final InductionRequest request;
     private final TimeBudget budget;
     private final Map<ClaimObligation, ObligationResult> resultsByObligation = new HashMap<>();
-    private final Map<String, Initiation> initiation = new HashMap<>();
-    private List<PacketCopyBound> copies = List.of();
-    private List<Size> sizes = List.of();
-    private BigInteger states = BigInteger.ZERO;
-    private List<FieldDomain> domains = List.of();
+    private final Map<String, Initiation> initiationByInvariant = new HashMap<>();
+    private List<PacketCopyBound> packetCopyBounds = List.of();
+    private List<DomainSize> domainSizes = List.of();
+    private BigInteger stateCount = BigInteger.ZERO;
+    private List<FieldDomain> fieldDomains = List.of();
     private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
-    private final Map<String, InductionAnswer> refinements = new LinkedHashMap<>();
+    private final Map<String, ObligationOutcome> refinementOutcomes = new LinkedHashMap<>();
     private long solverCallCount;
 
     /// The result of one proof obligation, with the number of cases examined and the time
     /// spent.
-    private record ObligationResult(InductionAnswer answer, long cases, Duration time) {
+    private record ObligationResult(
+            ObligationOutcome outcome, long transitionCount, Duration timeSpent) {
 
         static final ObligationResult NOT_STARTED =
-                new ObligationResult(new InductionAnswer.Unknown(""), 0, Duration.ZERO);
+                new ObligationResult(new ObligationOutcome.Unknown(""), 0, Duration.ZERO);
     }
 
     InductionResults(Instance instance, InductionRequest request, TimeBudget budget) {
@@ -54,60 +55,60 @@ final class InductionResults {
 
     /// Returns all proof obligations, in report order.
     List<ClaimObligation> obligations() {
-        var actions = TransitionSet.actions(instance);
-        var claimNames = new LinkedHashSet<>(request.invariants());
-        claimNames.add(InductionReport.TYPES);
+        var actionNames = TransitionSet.actionNames(instance);
+        var claimNames = new LinkedHashSet<>(request.invariantNames());
+        claimNames.add(InductionReport.TYPE_INVARIANT_NAME);
         var obligations = new ArrayList<ClaimObligation>();
         claimNames.forEach(claimName ->
-                actions.forEach(action ->
-                        obligations.add(new ClaimObligation(claimName, Optional.of(action)))));
-        request.properties()
+                actionNames.forEach(actionName ->
+                        obligations.add(new ClaimObligation(claimName, Optional.of(actionName)))));
+        request.propertyNames()
                 .forEach(name -> obligations.add(new ClaimObligation(name, Optional.empty())));
         return obligations;
     }
 
-    synchronized void record(Initiation each) {
-        initiation.put(each.invariant(), each);
+    synchronized void recordInitiation(Initiation initiationResult) {
+        initiationByInvariant.put(initiationResult.invariantName(), initiationResult);
     }
 
-    synchronized void record(StateSpace space) {
-        sizes = space.sizes();
-        states = space.states();
-        domains = space.derived();
+    synchronized void recordStateSpace(StateSpace stateSpace) {
+        domainSizes = stateSpace.domainSizes();
+        stateCount = stateSpace.stateCount();
+        fieldDomains = stateSpace.derivedDomains();
     }
 
-    synchronized void record(List<PacketCopyBound> copyBounds, long solverCalls) {
-        copies = copyBounds;
-        solverCallCount = solverCalls;
+    synchronized void recordCopyBounds(List<PacketCopyBound> copyBounds, long callCount) {
+        packetCopyBounds = copyBounds;
+        solverCallCount = callCount;
     }
 
     /// Lists the model's refinements that were not requested as not checked.
-    synchronized void expectRefinements(Model model) {
+    synchronized void markRefinementsUnchecked(Model model) {
         for (var claim : model.claims()) {
-            if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
+            if (claim.is(Refinement.class) && !request.propertyNames().contains(claim.name())) {
                 var reason =
                         instance.model().claim(claim.name()).isPresent()
                                 ? "it is checked only after the invariants are shown to be"
                                         + " inductive"
                                 : "it reads ghost variables that the invariants do not mention";
-                refinements.put(claim.name(), new InductionAnswer.Unknown(reason));
+                refinementOutcomes.put(claim.name(), new ObligationOutcome.Unknown(reason));
             }
         }
     }
 
-    synchronized void recordRefinement(String refinement, InductionAnswer answer) {
-        refinements.put(refinement, answer);
+    synchronized void recordRefinement(String refinementName, ObligationOutcome outcome) {
+        refinementOutcomes.put(refinementName, outcome);
     }
 
-    synchronized void recordDependencies(String invariant, List<String> requiredInvariants) {
-        dependencies.put(invariant, requiredInvariants);
+    synchronized void recordDependencies(String invariantName, List<String> requiredInvariants) {
+        dependencies.put(invariantName, requiredInvariants);
     }
 
     synchronized boolean isDecided(ClaimObligation obligation) {
         return !resultsByObligation
                 .getOrDefault(obligation, ObligationResult.NOT_STARTED)
-                .answer
-                .equals(ObligationResult.NOT_STARTED.answer);
+                .outcome
+                .equals(ObligationResult.NOT_STARTED.outcome);
     }
 
     synchronized int decidedCount() {
@@ -115,83 +116,91 @@ final class InductionResults {
     }
 
     /// Returns whether every action is known to preserve an invariant.
-    synchronized boolean isPreserved(String invariant) {
-        return TransitionSet.actions(instance).stream()
-                .map(action ->
+    synchronized boolean isPreserved(String invariantName) {
+        return TransitionSet.actionNames(instance).stream()
+                .map(actionName ->
                         resultsByObligation.getOrDefault(
-                                new ClaimObligation(invariant, Optional.of(action)),
+                                new ClaimObligation(invariantName, Optional.of(actionName)),
                                 ObligationResult.NOT_STARTED))
-                .allMatch(each -> each.answer instanceof InductionAnswer.Holds);
+                .allMatch(obligationResult ->
+                        obligationResult.outcome instanceof ObligationOutcome.Holds);
     }
 
     /// Records the size of an obligation and the time spent on it.
-    synchronized void recordEffort(ClaimObligation obligation, long cases, Duration time) {
+    synchronized void recordEffort(
+            ClaimObligation obligation, long transitionCount, Duration timeSpent) {
         resultsByObligation.put(
                 obligation,
                 new ObligationResult(
                         resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED)
-                                .answer,
-                        cases,
-                        time));
+                                .outcome,
+                        transitionCount,
+                        timeSpent));
     }
 
-    synchronized void record(ClaimObligation obligation, InductionAnswer answer) {
-        var previous = resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED);
+    synchronized void recordOutcome(ClaimObligation obligation, ObligationOutcome outcome) {
+        var previousResult =
+                resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED);
         resultsByObligation.put(
-                obligation, new ObligationResult(answer, previous.cases, previous.time));
+                obligation,
+                new ObligationResult(
+                        outcome, previousResult.transitionCount, previousResult.timeSpent));
     }
 
-    synchronized InductionReport report() {
-        var matrix = new ArrayList<Consecution>();
+    synchronized InductionReport buildReport() {
+        var consecutionResults = new ArrayList<Consecution>();
         var implications = new ArrayList<Implication>();
         for (var obligation : obligations()) {
             var recordedResult =
                     resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED);
-            var answer =
-                    recordedResult.answer.equals(ObligationResult.NOT_STARTED.answer)
-                            ? undecided()
-                            : recordedResult.answer;
+            var outcome =
+                    recordedResult.outcome.equals(ObligationResult.NOT_STARTED.outcome)
+                            ? undecidedOutcome()
+                            : recordedResult.outcome;
             obligation
-                    .action()
+                    .actionName()
                     .ifPresentOrElse(
-                            action ->
-                                    matrix.add(
+                            actionName ->
+                                    consecutionResults.add(
                                             new Consecution(
-                                                    obligation.claim(),
-                                                    action,
-                                                    answer,
-                                                    recordedResult.cases,
-                                                    recordedResult.time)),
+                                                    obligation.claimName(),
+                                                    actionName,
+                                                    outcome,
+                                                    recordedResult.transitionCount,
+                                                    recordedResult.timeSpent)),
                             () ->
                                     implications.add(
                                             new Implication(
-                                                    obligation.claim(),
-                                                    answer,
-                                                    recordedResult.time)));
+                                                    obligation.claimName(),
+                                                    outcome,
+                                                    recordedResult.timeSpent)));
         }
         return new InductionReport(
                 instance,
-                sizes,
-                states,
-                request.invariants().stream().map(this::initiationResult).toList(),
-                matrix,
+                domainSizes,
+                stateCount,
+                request.invariantNames().stream().map(this::initiationResult).toList(),
+                consecutionResults,
                 implications,
-                copies,
-                domains,
+                packetCopyBounds,
+                fieldDomains,
                 dependencies,
-                refinements,
+                refinementOutcomes,
                 solverCallCount,
                 budget.elapsed(),
                 budget.isCancelled());
     }
 
-    private InductionAnswer undecided() {
-        return new InductionAnswer.Unknown(budget.why());
+    private ObligationOutcome undecidedOutcome() {
+        return new ObligationOutcome.Unknown(budget.undecidedReason());
     }
 
-    private Initiation initiationResult(String invariant) {
-        return Optional.ofNullable(initiation.get(invariant))
+    private Initiation initiationResult(String invariantName) {
+        return Optional.ofNullable(initiationByInvariant.get(invariantName))
                 .orElseGet(() ->
-                        new Initiation(invariant, Optional.empty(), Optional.of(budget.why())));
+                        new Initiation(
+                                invariantName,
+                                Optional.empty(),
+                                Optional.of(budget.undecidedReason())));
     }
 }

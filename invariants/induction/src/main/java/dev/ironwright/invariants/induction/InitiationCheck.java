@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.induction;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.induction.InductionReport.Failure;
 import dev.ironwright.invariants.induction.InductionReport.Initiation;
+import dev.ironwright.invariants.induction.InductionReport.InitiationFailure;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.LinkedHashMap;
@@ -14,16 +14,16 @@ import java.util.Optional;
 /// Checks the base case of induction: the invariants hold in every initial state.
 record InitiationCheck(Instance instance) {
 
-    List<Initiation> of(List<String> invariants) {
-        var failuresByInvariant = new LinkedHashMap<String, Failure>();
+    List<Initiation> checkInvariants(List<String> invariantNames) {
+        var failuresByInvariant = new LinkedHashMap<String, InitiationFailure>();
         var claims = new StateClaims(instance);
-        for (var state : new Stepper(instance).initial()) {
+        for (var state : new SuccessorGenerator(instance).initialStates()) {
             for (var violation : claims.violations(new Trace(state, List.of()))) {
                 failuresByInvariant.putIfAbsent(
-                        violation.property(), new Failure(state, violation.tuple()));
+                        violation.property(), new InitiationFailure(state, violation.tuple()));
             }
         }
-        return invariants.stream()
+        return invariantNames.stream()
                 .map(name ->
                         new Initiation(
                                 name,

@@ -3,51 +3,51 @@ package dev.ironwright.invariants.induction;
 /// A bound on the number of identical packets in flight on a non-duplicating network, as used
 /// by an induction check.
 ///
-/// @param message the name of the message type
-public record PacketCopyBound(String message, Most most) {
+/// @param messageTypeName the name of the message type
+public record PacketCopyBound(String messageTypeName, MaxCopies maxCopies) {
 
     /// The maximum number of identical packets in flight, and the evidence for it.
-    public sealed interface Most {
+    public sealed interface MaxCopies {
 
         /// At most one copy of each packet is in flight, and this is inductive relative to the
         /// invariants.
-        record One() implements Most {}
+        record ProvedSingleCopy() implements MaxCopies {}
 
         /// At most one copy of each packet is in flight in every reachable state. The induction
         /// check assumes this, although the invariants do not imply it.
         ///
-        /// @param states the number of reachable states
-        record OneWhereExplored(long states) implements Most {}
+        /// @param stateCount the number of reachable states
+        record AssumedSingleCopy(long stateCount) implements MaxCopies {}
 
         /// Any number of copies of a packet may be in flight.
         ///
-        /// @param why the source of a second copy, or the reason why no bound was established
-        record Any(String why) implements Most {}
+        /// @param reason the source of a second copy, or the reason why no bound was established
+        record Unbounded(String reason) implements MaxCopies {}
     }
 
     /// Describes the bound in a sentence.
-    public String words() {
-        return switch (most) {
-            case Most.One _ ->
+    public String describe() {
+        return switch (maxCopies) {
+            case MaxCopies.ProvedSingleCopy _ ->
                     ("at most one copy of each %s packet is in the network: every step"
                                     + " preserves this")
-                            .formatted(message);
-            case Most.OneWhereExplored(long states) ->
+                            .formatted(messageTypeName);
+            case MaxCopies.AssumedSingleCopy(long stateCount) ->
                     ("at most one copy of each %s packet is in the network: assumed,"
                                     + " because it holds in all %,d reachable states")
-                            .formatted(message, states);
-            case Most.Any(var why) ->
+                            .formatted(messageTypeName, stateCount);
+            case MaxCopies.Unbounded(var reason) ->
                     "several copies of one %s packet may be in the network: %s"
-                            .formatted(message, why);
+                            .formatted(messageTypeName, reason);
         };
     }
 
     /// The name in reports: `one`, `one-explored` or `any`.
     public String label() {
-        return switch (most) {
-            case Most.One _ -> "one";
-            case Most.OneWhereExplored _ -> "one-explored";
-            case Most.Any _ -> "any";
+        return switch (maxCopies) {
+            case MaxCopies.ProvedSingleCopy _ -> "one";
+            case MaxCopies.AssumedSingleCopy _ -> "one-explored";
+            case MaxCopies.Unbounded _ -> "any";
         };
     }
 }

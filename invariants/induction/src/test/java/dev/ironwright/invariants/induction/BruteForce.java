@@ -6,7 +6,7 @@ import com.google.common.collect.Sets;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.At;
@@ -33,17 +33,18 @@ final class BruteForce {
     private final List<List<Object>> values;
     private final boolean shared;
     private final boolean ghost;
-    private final Stepper stepper;
+    private final SuccessorGenerator stepper;
     private final StateClaims claims;
     private final List<Optional<Environment>> environments;
 
-    /// @param values the values of every slot: of the hosts, then of the shared, then of the ghost variables
+    /// @param values the values of every slot: of the hosts, then of the shared, then of the
+    ///     ghost variables
     BruteForce(Instance instance, List<List<Object>> values) {
         this.instance = instance;
         this.values = values;
         shared = !instance.setup().shared().isEmpty();
         ghost = instance.setup().ghost().isPresent();
-        stepper = new Stepper(instance);
+        stepper = new SuccessorGenerator(instance);
         claims = new StateClaims(instance);
         environments =
                 instance.setup().faults().happen() ? environments() : List.of(Optional.empty());
@@ -52,7 +53,7 @@ final class BruteForce {
     /// Returns all fault states that the model can reach. The search keeps one packet in
     /// flight, so that faults which need a packet are enabled.
     private List<Optional<Environment>> environments() {
-        var first = stepper.initial().getFirst();
+        var first = stepper.initialStates().getFirst();
         var hosts = instance.hosts();
         List<Packet<?>> network =
                 List.of(new Packet<>(hosts.get(0), hosts.get(1), new TinyProtocol.Note(0)));
@@ -95,7 +96,7 @@ final class BruteForce {
 
     /// Returns whether no reachable state has two copies of a packet.
     boolean reachesNoCopies() {
-        var known = new HashSet<>(stepper.initial());
+        var known = new HashSet<>(stepper.initialStates());
         var open = new ArrayDeque<>(known);
         while (!open.isEmpty()) {
             var state = open.remove();
@@ -162,7 +163,8 @@ final class BruteForce {
         for (var next : stepper.successors(state)) {
             violatedClaims(next.after())
                     .forEach(claim ->
-                            broken.add(claim + " after " + TransitionSet.actionOf(next.step())));
+                            broken.add(
+                                    claim + " after " + TransitionSet.actionNameOf(next.step())));
             copies |= hasCopies(next.after());
         }
         return copies;

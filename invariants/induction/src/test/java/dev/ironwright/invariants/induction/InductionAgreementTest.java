@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
@@ -125,11 +125,11 @@ class InductionAgreementTest {
                         Plan.DEFAULT.withWorkers(1).withMaxStates(500));
         var report = Induction.decide(whole, request, new Control(), Induction.Listener.SILENT);
         var found = new TreeSet<String>();
-        for (var each : report.matrix()) {
-            assertReachableTraceViolates(each.answer(), report.instance(), names);
-            assertTrue(!each.answer().label().equals("unknown"), "undecided: " + each);
-            if (each.answer() instanceof InductionAnswer.Broken) {
-                found.add(each.invariant() + " after " + each.action());
+        for (var each : report.consecutionResults()) {
+            assertReachableTraceViolates(each.outcome(), report.instance(), names);
+            assertTrue(!each.outcome().label().equals("unknown"), "undecided: " + each);
+            if (each.outcome() instanceof ObligationOutcome.Broken) {
+                found.add(each.invariantName() + " after " + each.actionName());
             }
         }
         assertEquals(
@@ -145,11 +145,11 @@ class InductionAgreementTest {
         if (whole.setup().network().consumes()) {
             return; // With fewer invariants, second copies may appear.
         }
-        report.needs()
+        report.dependencies()
                 .forEach((name, others) -> {
                     var fewer = new ArrayList<>(others);
                     fewer.add(name);
-                    var sliced = new RelevantModel(whole).to(fewer, List.of(), false);
+                    var sliced = new ModelSlicer(whole).sliceTo(fewer, List.of(), false);
                     var broken =
                             bruteForce(sliced)
                                     .steps(bruteForce(sliced).sendable(notes()), 1)
@@ -162,9 +162,9 @@ class InductionAgreementTest {
 
     /// Asserts that the trace of a reachable counterexample ends in a violation.
     private static void assertReachableTraceViolates(
-            InductionAnswer answer, Instance instance, List<String> names) {
-        if (answer instanceof InductionAnswer.Broken(var found)
-                && found.reach() instanceof Reach.Reachable(var trace)) {
+            ObligationOutcome answer, Instance instance, List<String> names) {
+        if (answer instanceof ObligationOutcome.Broken(var found)
+                && found.reachability() instanceof ReachabilityResult.Reachable(var trace)) {
             var end = new Trace(trace.last(), List.of());
             assertTrue(
                     new StateClaims(instance)
@@ -205,12 +205,15 @@ class InductionAgreementTest {
         if (!instance.setup().network().consumes() || packets.isEmpty()) {
             return once.broken();
         }
-        var most = Iterables.getOnlyElement(report.copies()).most();
-        assertEquals(!once.copies(), most instanceof PacketCopyBound.Most.One, most::toString);
-        if (most instanceof PacketCopyBound.Most.OneWhereExplored) {
+        var most = Iterables.getOnlyElement(report.packetCopyBounds()).maxCopies();
+        assertEquals(
+                !once.copies(),
+                most instanceof PacketCopyBound.MaxCopies.ProvedSingleCopy,
+                most::toString);
+        if (most instanceof PacketCopyBound.MaxCopies.AssumedSingleCopy) {
             assertTrue(brute.reachesNoCopies());
         }
-        return most instanceof PacketCopyBound.Most.Any
+        return most instanceof PacketCopyBound.MaxCopies.Unbounded
                 ? brute.steps(packets, 2).broken()
                 : once.broken();
     }

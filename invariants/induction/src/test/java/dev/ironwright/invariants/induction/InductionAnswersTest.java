@@ -11,14 +11,14 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
-import dev.ironwright.invariants.induction.counterexample.Reach;
-import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
+import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
-import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
@@ -62,16 +62,17 @@ class InductionAnswersTest {
     }
 
     private static Counterexample onlyCounterexample(InductionReport report) {
-        var all = report.answers().filter(InductionAnswer.Broken.class::isInstance).toList();
+        var all = report.outcomes().filter(ObligationOutcome.Broken.class::isInstance).toList();
         assertEquals(1, all.size(), all::toString);
-        return ((InductionAnswer.Broken) all.getFirst()).counterexample();
+        return ((ObligationOutcome.Broken) all.getFirst()).counterexample();
     }
 
     @Test
     void reachableCounterexampleHasTraceEndingInViolation() {
         var found =
                 onlyCounterexample(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
-        var trace = assertInstanceOf(Reach.Reachable.class, found.reach()).trace();
+        var trace =
+                assertInstanceOf(ReachabilityResult.Reachable.class, found.reachability()).trace();
         assertEquals(
                 2,
                 trace.last().hosts().stream()
@@ -83,8 +84,8 @@ class InductionAnswersTest {
     void counterexampleMarksUnreadFieldAsIrrelevant() {
         var found =
                 onlyCounterexample(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
-        for (var part : found.pattern()) {
-            if (part instanceof RelevantPart.Part(var _, var _, var any)) {
+        for (var part : found.relevantParts()) {
+            if (part instanceof RelevantStatePart.RequiredValue(var _, var _, var any)) {
                 assertTrue(any.contains("idle"), part::toString);
             }
         }
@@ -94,20 +95,23 @@ class InductionAnswersTest {
     void generalizedCounterexampleContainsOnlyTheActingHost() {
         var found =
                 onlyCounterexample(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
-        assertEquals(1, found.pattern().size(), found::toString);
-        var part = assertInstanceOf(RelevantPart.Part.class, found.pattern().getFirst());
+        assertEquals(1, found.relevantParts().size(), found::toString);
+        var part =
+                assertInstanceOf(
+                        RelevantStatePart.RequiredValue.class, found.relevantParts().getFirst());
         var step = assertInstanceOf(Step.Taken.class, found.step().orElseThrow().step());
         assertEquals(step.host(), assertInstanceOf(At.class, part.value()).id());
-        assertFalse(part.any().contains("armed"), part::toString);
+        assertFalse(part.irrelevantFields().contains("armed"), part::toString);
     }
 
     /// Of the 12^3 tuples, only 684 give each host a single state.
     @Test
     void claimSizeLimitCountsOnlyFeasibleVariableAssignments() {
         var instance = Model.of(Switches.class).within(Map.of(), Optional.empty());
-        var space = new StateSpace(instance, new ObservedValues(() -> new Sample(instance)), 100);
+        var space =
+                new StateSpace(instance, new ObservedValues(() -> new StateSample(instance)), 100);
         var claim = instance.model().claim("AnyThree").orElseThrow();
-        assertTrue(new ClaimEncoder(space, claim, 684).violation().isFalse());
+        assertTrue(new ClaimEncoder(space, claim, 684).encodeViolation().isFalse());
         assertThrows(InductionException.class, () -> new ClaimEncoder(space, claim, 683));
     }
 
@@ -120,15 +124,16 @@ class InductionAnswersTest {
                                 InductionLimits.DEFAULT,
                                 PLAN.withMaxDepth(1),
                                 "OneHolder"));
-        assertInstanceOf(Reach.Unknown.class, found.reach());
+        assertInstanceOf(ReachabilityResult.Unknown.class, found.reachability());
     }
 
     @Test
     void expiredTimeLimitLeavesEveryObligationUnknown() {
-        var expiredLimits = InductionLimits.DEFAULT.withTime(java.time.Duration.ofNanos(1));
+        var expiredLimits =
+                InductionLimits.DEFAULT.withTotalTimeLimit(java.time.Duration.ofNanos(1));
         var report = decide(Ring.class, expiredLimits, PLAN, "Idle");
         assertEquals("unknown", report.verdict());
-        assertTrue(report.answers().allMatch(InductionAnswer.Unknown.class::isInstance));
+        assertTrue(report.outcomes().allMatch(ObligationOutcome.Unknown.class::isInstance));
     }
 
     @Test
@@ -148,9 +153,10 @@ class InductionAnswersTest {
         assertTrue(report.cancelled());
         assertEquals("unknown", report.verdict());
         assertTrue(
-                report.answers()
+                report.outcomes()
                         .allMatch(
-                                new InductionAnswer.Unknown("the check was interrupted")::equals));
+                                new ObligationOutcome.Unknown("the check was interrupted")
+                                        ::equals));
     }
 
     @Test
@@ -162,7 +168,7 @@ class InductionAnswersTest {
     @Test
     void stepLeavingDeclaredRangeBreaksTypeCorrectness() {
         var report = decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Small");
-        assertEquals(Set.of(InductionReport.TYPES), report.broken());
+        assertEquals(Set.of(InductionReport.TYPE_INVARIANT_NAME), report.brokenClaimNames());
         assertTrue(
                 onlyCounterexample(report)
                         .explanation()
@@ -181,8 +187,11 @@ class InductionAnswersTest {
     void invariantIsNotReportedInductiveWhenInferredDomainIsUnbounded() {
         var report = decide(Unlimited.class, InductionLimits.DEFAULT, PLAN, "Positive");
         assertEquals("unknown", report.verdict());
-        assertTrue(report.undecided().toString().contains("the derived domains are not closed"));
-        assertEquals("Counter.count", report.domains().getFirst().field());
+        assertTrue(
+                report.undecidedByReason()
+                        .toString()
+                        .contains("the derived domains are not closed"));
+        assertEquals("Counter.count", report.fieldDomains().getFirst().fieldName());
     }
 
     @Test
@@ -193,14 +202,15 @@ class InductionAnswersTest {
                 List.of(
                         new FieldDomain("Counter.count", "0..3", false),
                         new FieldDomain("Counter.marks", "lists of length 2", false)),
-                report.domains());
+                report.fieldDomains());
     }
 
     @Test
     void aViolationOutsideTheExploredValuesIsFound() {
         var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostTwo");
-        assertEquals(Set.of("AtMostTwo"), report.broken());
-        assertInstanceOf(Reach.Unreachable.class, onlyCounterexample(report).reach());
+        assertEquals(Set.of("AtMostTwo"), report.brokenClaimNames());
+        assertInstanceOf(
+                ReachabilityResult.Unreachable.class, onlyCounterexample(report).reachability());
     }
 
     static final class Unrequested implements Protocol<Unrequested.Bounds> {
@@ -237,7 +247,9 @@ class InductionAnswersTest {
         var found =
                 onlyCounterexample(
                         decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
-        assertTrue(found.pattern().contains(new RelevantPart.Missing(1)), found::toString);
+        assertTrue(
+                found.relevantParts().contains(new RelevantStatePart.AbsentPackets(1)),
+                found::toString);
     }
 
     @Test
@@ -248,12 +260,14 @@ class InductionAnswersTest {
                         new InductionRequest(
                                 List.of("AtMostTwo"),
                                 List.of(),
-                                InductionLimits.DEFAULT.withValues(5),
+                                InductionLimits.DEFAULT.withMaxValuesPerType(5),
                                 PLAN),
                         new Control(),
                         Induction.Listener.SILENT);
         assertEquals("inductive", report.verdict());
-        assertTrue(report.domains().stream().anyMatch(FieldDomain::restricted), report::toString);
+        assertTrue(
+                report.fieldDomains().stream().anyMatch(FieldDomain::isRestricted),
+                report::toString);
     }
 
     @Test
@@ -261,9 +275,9 @@ class InductionAnswersTest {
         var found =
                 onlyCounterexample(
                         decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneIsPassed"));
-        assertEquals(1, found.before().network().size());
+        assertEquals(1, found.stateBefore().network().size());
         assertEquals(2, found.step().orElseThrow().after().network().size());
-        assertInstanceOf(Reach.Reachable.class, found.reach());
+        assertInstanceOf(ReachabilityResult.Reachable.class, found.reachability());
     }
 
     @Test
@@ -302,9 +316,11 @@ class InductionAnswersTest {
         assertEquals("inductive", report.verdict(), report::toString);
         assertEquals(List.of(), report.assumptions());
         assertTrue(
-                report.copies()
-                        .contains(new PacketCopyBound("Pass", new PacketCopyBound.Most.One())),
-                () -> report.copies().toString());
+                report.packetCopyBounds()
+                        .contains(
+                                new PacketCopyBound(
+                                        "Pass", new PacketCopyBound.MaxCopies.ProvedSingleCopy())),
+                () -> report.packetCopyBounds().toString());
     }
 
     /// No invariant forbids a second grant, but no reachable state contains one.
@@ -328,13 +344,13 @@ class InductionAnswersTest {
                         new Control(),
                         Induction.Listener.SILENT);
         assertEquals(List.of("Send", "Use"), actionsThatBreak(report));
-        assertEquals("any", report.copies().getFirst().label());
+        assertEquals("any", report.packetCopyBounds().getFirst().label());
     }
 
     private static List<String> actionsThatBreak(InductionReport report) {
-        return report.matrix().stream()
-                .filter(each -> each.answer() instanceof InductionAnswer.Broken)
-                .map(InductionReport.Consecution::action)
+        return report.consecutionResults().stream()
+                .filter(each -> each.outcome() instanceof ObligationOutcome.Broken)
+                .map(InductionReport.Consecution::actionName)
                 .toList();
     }
 
@@ -351,7 +367,7 @@ class InductionAnswersTest {
                         new Control(),
                         Induction.Listener.SILENT);
         assertEquals("unknown", report.verdict());
-        var undecided = report.undecided();
+        var undecided = report.undecidedByReason();
         assertEquals(List.of(List.of("OneIsPassed")), List.copyOf(undecided.values()));
         assertTrue(undecided.keySet().iterator().next().contains("Choose smaller bounds"));
     }
@@ -372,7 +388,7 @@ class InductionAnswersTest {
                 %s
                 }
                 """
-                        .formatted(found.skeleton()));
+                        .formatted(found.suggestedLemma()));
         int problems =
                 ToolProvider.getSystemJavaCompiler()
                         .run(
@@ -385,7 +401,7 @@ class InductionAnswersTest {
                                 "-d",
                                 folder.toString(),
                                 source.toString());
-        assertTrue(found.skeleton().contains("implements Invariant"), found::skeleton);
-        assertEquals(0, problems, found::skeleton);
+        assertTrue(found.suggestedLemma().contains("implements Invariant"), found::suggestedLemma);
+        assertEquals(0, problems, found::suggestedLemma);
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
@@ -48,19 +48,23 @@ class InferenceTest {
         assertEquals("PassImpliesNotHostHas", found.lemmas().getFirst().name());
         assertTrue(
                 found.lemmas().size() <= 3, "one pass is in flight: one source, one destination");
-        assertEquals(List.of("Pass"), found.singleCopies());
+        assertEquals(List.of("Pass"), found.singleCopyMessages());
         for (var lemma : found.lemmas()) {
-            var breach = lemma.excludes().orElseThrow();
-            assertTrue(found.needs().get(breach.claim()).contains(lemma.name()), found::toString);
+            var breach = lemma.excludedCounterexample().orElseThrow();
+            assertTrue(
+                    found.dependencies().get(breach.claimName()).contains(lemma.name()),
+                    found::toString);
             assertEquals(2, breach.trace().length());
         }
-        assertTrue(found.evidence().inductive().size() > 1);
+        assertTrue(found.evidence().inductiveInstances().size() > 1);
         var learned =
-                found.evidence().learned().stream().map(it -> it.instance().bounds()).toList();
-        assertFalse(found.evidence().validated().isEmpty());
-        for (var each : found.evidence().validated()) {
+                found.evidence().trainingExplorations().stream()
+                        .map(it -> it.instance().bounds())
+                        .toList();
+        assertFalse(found.evidence().validationExplorations().isEmpty());
+        for (var each : found.evidence().validationExplorations()) {
             assertFalse(learned.contains(each.instance().bounds()));
-            assertEquals(List.of(), each.violated());
+            assertEquals(List.of(), each.violatedClaims());
         }
     }
 
@@ -80,7 +84,9 @@ class InferenceTest {
                 assertInstanceOf(
                         InferenceOutcome.Violated.class,
                         infer(instance, new Control(), "OneHolder"));
-        assertEquals(new Stepper(instance).initial().getFirst(), found.trace().initial());
+        assertEquals(
+                new SuccessorGenerator(instance).initialStates().getFirst(),
+                found.trace().initial());
         assertTrue(
                 new StateClaims(instance.claiming(List.of("OneHolder")))
                         .violation(found.trace().last())
@@ -93,7 +99,7 @@ class InferenceTest {
                 assertInstanceOf(
                         InferenceOutcome.NoInvariant.class,
                         infer(instance(Unlimited.class), new Control(), "Positive"));
-        assertEquals(InductionReport.TYPES, found.breach().claim());
+        assertEquals(InductionReport.TYPE_INVARIANT_NAME, found.counterexample().claimName());
     }
 
     @Test

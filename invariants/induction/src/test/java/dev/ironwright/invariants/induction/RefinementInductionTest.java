@@ -111,11 +111,11 @@ class RefinementInductionTest {
                         new Control(),
                         Induction.Listener.SILENT);
 
-        var answers = List.copyOf(report.refinements().values());
+        var answers = List.copyOf(report.refinementOutcomes().values());
         assertEquals(1, answers.size());
         assertEquals(
                 allowedFlag != committingFlag,
-                answers.getFirst() instanceof InductionAnswer.Broken,
+                answers.getFirst() instanceof ObligationOutcome.Broken,
                 answers::toString);
     }
 }

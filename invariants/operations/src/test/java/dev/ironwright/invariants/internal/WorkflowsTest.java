@@ -15,8 +15,8 @@ import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.internal.estimate.Estimation;
-import dev.ironwright.invariants.internal.generate.Generation;
+import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
@@ -26,8 +26,8 @@ import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.report.document.Document;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
@@ -86,7 +86,7 @@ class WorkflowsTest {
                                 Turnstile.withLimit(SAFE),
                                 Turnstile.LOADED.sources(),
                                 simulate(SAFE))
-                        .full();
+                        .fullReport();
 
         assertConcludes("No violation in 2 random walks", document);
         assertContains("This is not a proof", document);
@@ -95,15 +95,15 @@ class WorkflowsTest {
     @Test
     void estimateOfSmallModelIsExact() {
         var result =
-                new Estimation(Turnstile.withLimit(SAFE), PLAN, false)
+                new StateSpaceEstimation(Turnstile.withLimit(SAFE), PLAN, false)
                         .run(new Control(), Progress.Listener.SILENT);
 
-        assertConcludes("Fully explored: 4 states", new EstimateDocument(result).full());
+        assertConcludes("Fully explored: 4 states", new EstimateDocument(result).fullReport());
     }
 
     @Test
     void inductionRefutesWeakInvariantFromUnreachableState() {
-        var document = new InductionDocument(induct("WithinCapacity")).full();
+        var document = new InductionDocument(induct("WithinCapacity")).fullReport();
 
         assertConcludes("not inductive", document);
         assertContains("Enter breaks WithinCapacity, from an unreachable state", document);
@@ -125,16 +125,18 @@ class WorkflowsTest {
                         .run(new Control(), _ -> {});
 
         assertEquals(1, result.lemmas().size());
-        assertTrue(result.lemmas().getFirst().source().contains("jammed"));
-        assertTrue(result.confirmation().orElseThrow().isInductive());
+        assertTrue(result.lemmas().getFirst().javaSource().contains("jammed"));
+        assertTrue(result.confirmationReport().orElseThrow().isInductive());
     }
 
     @Test
     void mutationTestingCreditsTheClaimThatKillsAMutant() {
         var report = mutate(SAFE);
 
-        assertFalse(report.interrupted());
-        assertTrue(report.kills().containsKey("WithinCapacity"), report.kills()::toString);
+        assertFalse(report.wasInterrupted());
+        assertTrue(
+                report.mutantsByKiller().containsKey("WithinCapacity"),
+                report.mutantsByKiller()::toString);
     }
 
     @Test
@@ -172,8 +174,8 @@ class WorkflowsTest {
                 .run(new Control(), Progress.Listener.SILENT);
     }
 
-    private static Document report(LivenessReport result) {
-        return new CheckDocument(result, Turnstile.LOADED.sources(), false).full();
+    private static ReportDocument report(LivenessReport result) {
+        return new CheckDocument(result, Turnstile.LOADED.sources(), false).fullReport();
     }
 
     private static WalkReport simulate(int limit) {
@@ -195,8 +197,8 @@ class WorkflowsTest {
 
     private static GenerationResult generate(Path folder, Control control) {
         var check = new ModelCheck(Turnstile.withLimit(SAFE), PLAN);
-        var output = new Generation.Output(folder, false, false, "ironwright generate");
-        return new Generation(
+        var output = new CodeGeneration.OutputOptions(folder, false, false, "ironwright generate");
+        return new CodeGeneration(
                         "Turnstile.java",
                         Turnstile.LOADED,
                         check,
@@ -206,14 +208,16 @@ class WorkflowsTest {
                 .run(control, Progress.Listener.SILENT);
     }
 
-    private static void assertConcludes(String beginning, Document document) {
+    private static void assertConcludes(String beginning, ReportDocument document) {
         var conclusion = document.conclusion().getFirst().toString();
         assertTrue(conclusion.startsWith(beginning), conclusion);
     }
 
     /// Asserts that the rendered report contains a phrase, ignoring where its lines wrap.
-    private static void assertContains(String phrase, Document document) {
-        var text = String.join(" ", DocumentText.PLAIN.lines(document)).replaceAll("\\s+", " ");
+    private static void assertContains(String phrase, ReportDocument document) {
+        var text =
+                String.join(" ", DocumentTextRenderer.UNCOLOURED.renderLines(document))
+                        .replaceAll("\\s+", " ");
         assertTrue(text.contains(phrase), text);
     }
 }

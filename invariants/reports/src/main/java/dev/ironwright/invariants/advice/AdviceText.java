@@ -2,7 +2,7 @@ package dev.ironwright.invariants.advice;
 
 import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -16,30 +16,30 @@ public final class AdviceText {
     private AdviceText() {}
 
     /// Formats a gain, such as `28 times fewer states, measured`.
-    public static String gain(Advice.Gain gain) {
+    public static String describeGain(ReductionAdvice.ReductionGain gain) {
         if (Double.isInfinite(gain.factor())) {
             return "it grows without bound";
         }
-        return gain.measured()
+        return gain.isMeasured()
                 ? formatFactor(gain.factor()) + " times fewer states, measured"
                 : "about " + formatFactor(gain.factor()) + " times fewer states, estimated";
     }
 
     /// Recommends symbolic search, with the measurements of its trial.
-    public static String symbolic(SymbolicTrial trial) {
-        var census = trial.census();
-        var states = Words.count(census.states(), "state");
+    public static String recommendSymbolicSearch(SymbolicTrial trial) {
+        var searchCounts = trial.statistics();
+        var stateCountText = TextFormat.formatCount(searchCounts.states(), "state");
         return "Try --search symbolic. In a trial, it %s in %s%s."
                 .formatted(
-                        trial.conclusive()
-                                ? "reached a verdict with " + states
-                                : "checked " + states,
-                        Words.duration(census.elapsed()),
-                        trial.conclusive()
+                        trial.isConclusive()
+                                ? "reached a verdict with " + stateCountText
+                                : "checked " + stateCountText,
+                        TextFormat.formatDuration(searchCounts.elapsed()),
+                        trial.isConclusive()
                                 ? ""
                                 : ", and stored them in "
-                                        + Words.count(
-                                                census.symbolic().orElseThrow().nodes(),
+                                        + TextFormat.formatCount(
+                                                searchCounts.symbolic().orElseThrow().nodes(),
                                                 "diagram node"));
     }
 
@@ -48,7 +48,7 @@ public final class AdviceText {
     private static String formatFactor(double factor) {
         return factor < 10
                 ? String.format(Locale.ROOT, "%.1f", factor)
-                : Words.count(
+                : TextFormat.formatCount(
                         factor < 1000
                                 ? Math.round(factor)
                                 : new BigDecimal(factor).round(new MathContext(2)).longValue());
@@ -56,14 +56,14 @@ public final class AdviceText {
 
     /// Describes how to apply advice, such as `write .symmetric(Acceptor.class) in the setup,
     /// and check with --symmetry on`.
-    public static String how(Advice advice) {
+    public static String describeHowToApply(ReductionAdvice advice) {
         var instructions = new ArrayList<String>();
-        advice.write()
+        advice.codeToAdd()
                 .map(it -> it.startsWith(".") ? it + " in the setup" : it)
                 .ifPresent(it -> instructions.add("write " + it));
-        advice.change()
+        advice.searchOverride()
                 .map(it ->
-                        commandLineOptions(it.settings(), it.options())
+                        commandLineOptions(it.boundSettings(), it.commandLineOptions())
                                 + (reducesCoverage(it) ? " (covers fewer behaviours)" : ""))
                 .ifPresent(it -> instructions.add("check with " + it));
         return String.join(", and ", instructions);
@@ -72,25 +72,28 @@ public final class AdviceText {
     /// Returns whether a suggested change makes the search cover fewer behaviours. Lowering a
     /// bound does; symmetry and partial-order reduction do not.
     private static boolean reducesCoverage(SearchOverride override) {
-        return override instanceof SearchOverride.Bound;
+        return override instanceof SearchOverride.BoundOverride;
     }
 
     private static String commandLineOptions(
             Map<String, String> settings, Map<String, String> options) {
-        var command = new CommandLineBuilder("").settings(settings).options(options);
-        return String.join(" ", command.words());
+        var command = new CommandLineBuilder("").addBoundSettings(settings).addOptions(options);
+        return String.join(" ", command.arguments());
     }
 
     /// Describes a state count, such as `988,874 states in 10.0 s, of an estimated 11.00 M`.
-    public static String found(StateCount count) {
-        var stateCountText = Words.count(count.census().distinct(), "state");
-        var time = Words.duration(count.census().elapsed());
-        if (count.complete()) {
-            return "%s (complete) in %s".formatted(stateCountText, time);
+    public static String describeStateCount(StateCount stateCount) {
+        var stateCountText = TextFormat.formatCount(stateCount.census().distinct(), "state");
+        var elapsedText = TextFormat.formatDuration(stateCount.census().elapsed());
+        if (stateCount.isComplete()) {
+            return "%s (complete) in %s".formatted(stateCountText, elapsedText);
         }
-        return Double.isInfinite(count.states())
-                ? "%s in %s, total unknown".formatted(stateCountText, time)
+        return Double.isInfinite(stateCount.estimatedTotal())
+                ? "%s in %s, total unknown".formatted(stateCountText, elapsedText)
                 : "%s in %s, of an estimated %s"
-                        .formatted(stateCountText, time, Words.brief(count.states()));
+                        .formatted(
+                                stateCountText,
+                                elapsedText,
+                                TextFormat.formatCompact(stateCount.estimatedTotal()));
     }
 }

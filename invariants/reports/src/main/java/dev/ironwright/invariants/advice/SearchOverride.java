@@ -11,25 +11,25 @@ import java.util.Optional;
 public sealed interface SearchOverride {
 
     /// Overrides the value of one of the model's bounds.
-    record Bound(String name, String value) implements SearchOverride {}
+    record BoundOverride(String name, String value) implements SearchOverride {}
 
     /// Forces symmetry reduction on.
     ///
-    /// @param declared a symmetry to assume in addition to those that the model declares
-    record Symmetry(Optional<Setup.Symmetry> declared) implements SearchOverride {}
+    /// @param assumedSymmetry a symmetry to assume in addition to those that the model declares
+    record Symmetry(Optional<Setup.Symmetry> assumedSymmetry) implements SearchOverride {}
 
     /// Forces partial-order reduction on.
     record PartialOrder() implements SearchOverride {}
 
     /// The bounds to set on the command line.
-    default Map<String, String> settings() {
-        return this instanceof Bound(var name, var value) ? Map.of(name, value) : Map.of();
+    default Map<String, String> boundSettings() {
+        return this instanceof BoundOverride(var name, var value) ? Map.of(name, value) : Map.of();
     }
 
     /// The options of a `check`, with their values.
-    default Map<String, String> options() {
+    default Map<String, String> commandLineOptions() {
         return switch (this) {
-            case Bound _ -> Map.of();
+            case BoundOverride _ -> Map.of();
             case Symmetry _ -> Map.of("--symmetry", "on");
             case PartialOrder _ -> Map.of("--por", "on");
         };
@@ -39,17 +39,17 @@ public sealed interface SearchOverride {
     ///
     /// @throws IllegalArgumentException when the bound cannot have this value
     /// @throws dev.ironwright.protocols.model.MistakeException when the model has no hosts with it
-    default Instance of(Instance instance) {
+    default Instance applyTo(Instance instance) {
         return switch (this) {
-            case Bound(var name, var value) -> instance.with(name, value);
-            case Symmetry(var declared) ->
-                    declared.map(it -> withSymmetry(instance, it)).orElse(instance);
+            case BoundOverride(var name, var value) -> instance.with(name, value);
+            case Symmetry(var assumedSymmetry) ->
+                    assumedSymmetry.map(it -> withSymmetry(instance, it)).orElse(instance);
             case PartialOrder _ -> instance;
         };
     }
 
     /// Returns the plan with this reduction enabled and all others disabled.
-    default Plan of(Plan plan) {
+    default Plan applyTo(Plan plan) {
         return plan.withSymmetry(this instanceof Symmetry ? Plan.Symmetry.ON : Plan.Symmetry.OFF)
                 .withPartialOrder(
                         this instanceof PartialOrder
@@ -60,8 +60,10 @@ public sealed interface SearchOverride {
     private static Instance withSymmetry(Instance instance, Setup.Symmetry symmetry) {
         var setup =
                 switch (symmetry) {
-                    case Setup.Symmetry.OfHosts(var state) -> instance.setup().symmetric(state);
-                    case Setup.Symmetry.OfValues(var values) -> instance.setup().symmetric(values);
+                    case Setup.Symmetry.OfHosts(var hostStateType) ->
+                            instance.setup().symmetric(hostStateType);
+                    case Setup.Symmetry.OfValues(var symmetricValues) ->
+                            instance.setup().symmetric(symmetricValues);
                 };
         return new Instance(
                 instance.model(),

@@ -19,27 +19,27 @@ import java.util.Optional;
 
 /// The state counts of a time-limited search.
 ///
-/// @param complete whether the search visited all reachable states
-/// @param states the exact or extrapolated total; infinite if unknown
-/// @param levels the cumulative count at each depth
-/// @param refusal the reason why a requested reduction was not applied, if any
+/// @param isComplete whether the search visited all reachable states
+/// @param estimatedTotal the exact or extrapolated total; infinite if unknown
+/// @param stateCountsByDepth the cumulative count at each depth
+/// @param rejectionReason the reason why a requested reduction was not applied, if any
 public record StateCount(
         Census census,
-        boolean complete,
-        double states,
-        List<Long> levels,
-        Optional<String> refusal) {
+        boolean isComplete,
+        double estimatedTotal,
+        List<Long> stateCountsByDepth,
+        Optional<String> rejectionReason) {
 
     public StateCount {
-        levels = List.copyOf(levels);
+        stateCountsByDepth = List.copyOf(stateCountsByDepth);
     }
 
-    static StateCount of(Estimate estimate, List<Long> levels) {
+    static StateCount of(Estimate estimate, List<Long> stateCountsByDepth) {
         return new StateCount(
                 estimate.census(),
                 estimate.complete(),
                 estimate.states(),
-                levels,
+                stateCountsByDepth,
                 Optional.empty());
     }
 
@@ -47,8 +47,13 @@ public record StateCount(
     /// more reliable than the level sizes.
     StateCount withExtrapolatedTotal(List<Growth> growths) {
         return growths.stream().flatMapToDouble(growth -> growth.states().stream()).max().stream()
-                .mapToObj(extrapolated ->
-                        new StateCount(census, complete, extrapolated, levels, refusal))
+                .mapToObj(extrapolatedTotal ->
+                        new StateCount(
+                                census,
+                                isComplete,
+                                extrapolatedTotal,
+                                stateCountsByDepth,
+                                rejectionReason))
                 .findFirst()
                 .orElse(this);
     }
@@ -57,65 +62,79 @@ public record StateCount(
     ///
     /// @throws IllegalArgumentException when a bound cannot have that value
     /// @throws dev.ironwright.protocols.model.MistakeException when there is no initial state
-    static StateCount with(
-            SearchOverride change,
+    static StateCount countWithOverride(
+            SearchOverride searchOverride,
             Instance instance,
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var levels = new LevelTotals(listener);
-        var changedInstance = change.of(instance);
-        if (change instanceof SearchOverride.Bound) {
-            return of(Estimate.of(changedInstance, plan, control, levels), levels.all());
+        var levelTotals = new StateCountRecorder(listener);
+        var changedInstance = searchOverride.applyTo(instance);
+        if (searchOverride instanceof SearchOverride.BoundOverride) {
+            return of(
+                    Estimate.of(changedInstance, plan, control, levelTotals),
+                    levelTotals.stateCountsByDepth());
         }
         var report =
                 checkWithoutViolatedClaims(
-                        changedInstance, change.of(plan.withDeadlock(false)), control, levels);
-        double distinctStates = report.census().distinct();
-        double states =
+                        changedInstance,
+                        searchOverride.applyTo(plan.withDeadlock(false)),
+                        control,
+                        levelTotals);
+        double distinctStateCount = report.census().distinct();
+        double estimatedTotal =
                 report.exploredAll()
-                        ? distinctStates
+                        ? distinctStateCount
                         : report.remarks()
                                 .forecast()
                                 .map(Forecast::states)
                                 .orElse(Double.POSITIVE_INFINITY);
         return new StateCount(
-                report.census(), report.exploredAll(), states, levels.all(), refusal(report));
+                report.census(),
+                report.exploredAll(),
+                estimatedTotal,
+                levelTotals.stateCountsByDepth(),
+                findRejectionReason(report));
     }
 
     /// Runs a check, dropping each violated claim and restarting until none is violated. The
     /// other claims are kept, because they determine whether a reduction is sound.
     private static Report checkWithoutViolatedClaims(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
-        long deadline = System.nanoTime() + plan.maxTime().toNanos();
+        long deadlineNanos = System.nanoTime() + plan.maxTime().toNanos();
         var remainingInstance = instance;
         while (true) {
             long millisLeft =
-                    Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis());
+                    Math.max(1, Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis());
             var timedPlan = plan.withMaxTime(Duration.ofMillis(millisLeft));
             var report = Checker.check(remainingInstance, timedPlan, control, listener);
-            if (!(report.verdict() instanceof Verdict.Violated violated)) {
+            if (!(report.verdict() instanceof Verdict.Violated violation)) {
                 return report;
             }
-            remainingInstance = withoutClaim(violated.property(), remainingInstance);
+            remainingInstance = withoutClaim(violation.property(), remainingInstance);
         }
     }
 
-    private static Instance withoutClaim(String claim, Instance instance) {
+    private static Instance withoutClaim(String claimName, Instance instance) {
         var otherClaims =
                 instance.model().claims().stream()
                         .map(ClaimType::name)
-                        .filter(name -> !name.equals(claim))
+                        .filter(name -> !name.equals(claimName))
                         .toList();
         return instance.claiming(otherClaims);
     }
 
-    private static Optional<String> refusal(Report report) {
+    private static Optional<String> findRejectionReason(Report report) {
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
-            var type = error.site().type();
+            var qualifiedTypeName = error.site().type();
             var firstErrorLine = error.what().lines().findFirst().orElse("");
-            var name = type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
-            return Optional.of("%s: %s.".formatted(name, firstErrorLine));
+            var simpleTypeName =
+                    qualifiedTypeName.substring(
+                            Math.max(
+                                            qualifiedTypeName.lastIndexOf('.'),
+                                            qualifiedTypeName.lastIndexOf('$'))
+                                    + 1);
+            return Optional.of("%s: %s.".formatted(simpleTypeName, firstErrorLine));
         }
         if (report.plan().symmetry() == Plan.Symmetry.ON && !report.symmetry().reduced()) {
             return Optional.of(report.symmetry().why());
@@ -128,30 +147,37 @@ public record StateCount(
 
     /// Returns the factor by which this count is smaller than another count of the same
     /// protocol.
-    Advice.Gain gainOver(StateCount before) {
-        double distinctStates = census.distinct();
-        if (complete && before.complete) {
-            return new Advice.Gain(before.census.distinct() / distinctStates, true);
+    ReductionAdvice.ReductionGain gainOver(StateCount baselineCount) {
+        double distinctStateCount = census.distinct();
+        if (isComplete && baselineCount.isComplete) {
+            return new ReductionAdvice.ReductionGain(
+                    baselineCount.census.distinct() / distinctStateCount, true);
         }
         double ratioAtCommonDepth =
-                before.statesUpTo(commonDepth(before)) / statesUpTo(commonDepth(before));
-        if (!complete) {
-            return new Advice.Gain(ratioAtCommonDepth, false);
+                baselineCount.stateCountUpToDepth(commonDepth(baselineCount))
+                        / stateCountUpToDepth(commonDepth(baselineCount));
+        if (!isComplete) {
+            return new ReductionAdvice.ReductionGain(ratioAtCommonDepth, false);
         }
-        double totalBefore =
-                Double.isInfinite(before.states) ? before.census.distinct() : before.states;
-        return new Advice.Gain(Math.max(ratioAtCommonDepth, totalBefore / distinctStates), false);
+        double baselineTotal =
+                Double.isInfinite(baselineCount.estimatedTotal)
+                        ? baselineCount.census.distinct()
+                        : baselineCount.estimatedTotal;
+        return new ReductionAdvice.ReductionGain(
+                Math.max(ratioAtCommonDepth, baselineTotal / distinctStateCount), false);
     }
 
     /// Returns the deepest level that both searches completed.
-    private int commonDepth(StateCount other) {
-        int ownDepth = complete ? Integer.MAX_VALUE : levels.size();
-        return Math.min(ownDepth, other.complete ? Integer.MAX_VALUE : other.levels.size());
+    private int commonDepth(StateCount otherCount) {
+        int ownDepth = isComplete ? Integer.MAX_VALUE : stateCountsByDepth.size();
+        return Math.min(
+                ownDepth,
+                otherCount.isComplete ? Integer.MAX_VALUE : otherCount.stateCountsByDepth.size());
     }
 
-    private double statesUpTo(int depth) {
-        return levels.isEmpty()
+    private double stateCountUpToDepth(int depth) {
+        return stateCountsByDepth.isEmpty()
                 ? census.distinct()
-                : levels.get(Math.min(depth, levels.size()) - 1);
+                : stateCountsByDepth.get(Math.min(depth, stateCountsByDepth.size()) - 1);
     }
 }

@@ -20,23 +20,28 @@ final class SymmetryCandidates {
 
     /// A proposed symmetry declaration.
     ///
-    /// @param what a description such as `the hosts of Acceptor`
-    /// @param write the code to add to the setup, such as `.symmetric(Acceptor.class)`
-    record Candidate(Setup.Symmetry symmetry, String what, String write) {}
+    /// @param description a description such as `the hosts of Acceptor`
+    /// @param setupCode the code to add to the setup, such as `.symmetric(Acceptor.class)`
+    record SymmetryCandidate(Setup.Symmetry symmetry, String description, String setupCode) {}
 
     /// Returns a candidate for each role with several hosts, and for each domain of an action
     /// parameter.
-    static List<Candidate> of(Instance instance) {
-        var candidates = new LinkedHashMap<Setup.Symmetry, Candidate>();
+    static List<SymmetryCandidate> proposeFor(Instance instance) {
+        var candidates = new LinkedHashMap<Setup.Symmetry, SymmetryCandidate>();
         for (var role : instance.setup().roles()) {
             if (role.hosts() > 1) {
-                var name = role.state().getSimpleName();
+                var stateTypeName = role.state().getSimpleName();
                 var symmetry = new Setup.Symmetry.OfHosts(role.state());
-                add(candidates, symmetry, "the hosts of " + name, ".symmetric(" + name + ".class)");
+                addCandidate(
+                        candidates,
+                        symmetry,
+                        "the hosts of " + stateTypeName,
+                        ".symmetric(" + stateTypeName + ".class)");
             }
         }
         for (var action : instance.model().actions()) {
-            action.parameters().forEach(parameter -> addValues(candidates, parameter, instance));
+            action.parameters()
+                    .forEach(parameter -> addValueSymmetry(candidates, parameter, instance));
         }
         var declaredSymmetries = Set.copyOf(instance.setup().symmetries());
         return candidates.values().stream()
@@ -44,16 +49,17 @@ final class SymmetryCandidates {
                 .toList();
     }
 
-    private static void add(
-            Map<Setup.Symmetry, Candidate> candidatesBySymmetry,
+    private static void addCandidate(
+            Map<Setup.Symmetry, SymmetryCandidate> candidatesBySymmetry,
             Setup.Symmetry symmetry,
-            String what,
+            String description,
             String setupCode) {
-        candidatesBySymmetry.putIfAbsent(symmetry, new Candidate(symmetry, what, setupCode));
+        candidatesBySymmetry.putIfAbsent(
+                symmetry, new SymmetryCandidate(symmetry, description, setupCode));
     }
 
-    private static void addValues(
-            Map<Setup.Symmetry, Candidate> candidatesBySymmetry,
+    private static void addValueSymmetry(
+            Map<Setup.Symmetry, SymmetryCandidate> candidatesBySymmetry,
             Parameter parameter,
             Instance instance) {
         if (!(parameter.type() instanceof Class<?> type)
@@ -62,19 +68,19 @@ final class SymmetryCandidates {
                 || type.isInstance(instance.bounds())) {
             return;
         }
-        var values = instance.domains().find(parameter).orElse(List.of());
-        if (values.size() < 2 || Set.copyOf(values).size() < values.size()) {
+        var domainValues = instance.domains().find(parameter).orElse(List.of());
+        if (domainValues.size() < 2 || Set.copyOf(domainValues).size() < domainValues.size()) {
             return;
         }
         sourceExpression(parameter, type, instance)
-                .ifPresent(list ->
-                        add(
+                .ifPresent(valuesExpression ->
+                        addCandidate(
                                 candidatesBySymmetry,
-                                new Setup.Symmetry.OfValues(values),
-                                values.stream()
+                                new Setup.Symmetry.OfValues(domainValues),
+                                domainValues.stream()
                                         .map(Object::toString)
                                         .collect(Collectors.joining(", ", "the values ", "")),
-                                ".symmetric(" + list + ")"));
+                                ".symmetric(" + valuesExpression + ")"));
     }
 
     /// Returns a Java expression for a parameter's values, for use in the setup. Returns

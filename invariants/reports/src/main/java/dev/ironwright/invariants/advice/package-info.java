@@ -1,4 +1,4 @@
-/// Suggests how to reduce a model's state space, ranked by effect. See [SizeReport].
+/// Suggests how to reduce a model's state space, ranked by effect. See [StateSpaceSizeReport].
 @NullMarked
 package dev.ironwright.invariants.advice;
 

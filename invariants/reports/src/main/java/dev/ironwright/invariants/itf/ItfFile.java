@@ -10,10 +10,10 @@ import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.invariants.report.FileChecksum;
-import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Tree;
+import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
@@ -32,18 +32,18 @@ import java.util.stream.Collectors;
 
 /// A trace and its metadata, parsed from an Informal Trace Format file that Ironwright wrote.
 ///
-/// @param loop for a lasso, the zero-based index of the state where the cycle begins
-/// @param settings the model's bounds, in command-line syntax
-/// @param network the name of the network, if recorded
-/// @param verdict the recorded verdict, such as `violated MutualExclusion`
+/// @param loopStartIndex for a lasso, the zero-based index of the state where the cycle begins
+/// @param boundSettings the model's bounds, in command-line syntax
+/// @param networkName the name of the network, if recorded
+/// @param recordedVerdict the recorded verdict, such as `violated MutualExclusion`
 /// @param classPath the model's libraries that exist on this machine
 public record ItfFile(
-        TraceTree story,
-        Optional<Integer> loop,
-        Optional<String> model,
-        Map<String, String> settings,
-        Optional<String> network,
-        Optional<String> verdict,
+        TraceTree trace,
+        Optional<Integer> loopStartIndex,
+        Optional<String> modelName,
+        Map<String, String> boundSettings,
+        Optional<String> networkName,
+        Optional<String> recordedVerdict,
         List<Path> classPath,
         List<TraceNote> notes) {
 
@@ -52,28 +52,31 @@ public record ItfFile(
     /// @throws ItfException if the text is not a trace, or lacks the variables that
     ///   Ironwright writes
     public static ItfFile read(String text) {
-        var json = parse(text);
-        var meta = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
-        var property = optionalString(meta, "property").map(name -> " " + name).orElse("");
-        var trace = traceTree(ItfValues.array(requiredMember(json, "states")));
+        var json = parseJsonObject(text);
+        var metadata = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
+        var propertySuffix =
+                optionalString(metadata, "property").map(name -> " " + name).orElse("");
+        var trace = parseTrace(ItfValues.requireArray(requiredMember(json, "states")));
         return new ItfFile(
                 trace,
-                nonNull(json.get("loop")).map(index -> loop(index, trace.length())),
-                optionalString(meta, "model")
+                nonNull(json.get("loop"))
+                        .map(indexJson -> parseLoopIndex(indexJson, trace.stateCount())),
+                optionalString(metadata, "model")
                         .map(name ->
-                                optionalString(meta, "variant")
-                                        .map(v -> name + ":" + v)
+                                optionalString(metadata, "variant")
+                                        .map(variantName -> name + ":" + variantName)
                                         .orElse(name)),
-                settings(meta.get("bounds")),
-                optionalString(meta, "network"),
-                optionalString(meta, "verdict").map(verdict -> verdict + property),
-                existingClassPath(meta),
-                TraceNote.read(meta));
+                parseBoundSettings(metadata.get("bounds")),
+                optionalString(metadata, "network"),
+                optionalString(metadata, "verdict")
+                        .map(recordedVerdict -> recordedVerdict + propertySuffix),
+                existingClassPath(metadata),
+                TraceNote.readNotes(metadata));
     }
 
-    private static List<Path> existingClassPath(JsonObject meta) {
-        return nonNull(meta.get("classPath")).stream()
-                .flatMap(entries -> ItfValues.array(entries).asList().stream())
+    private static List<Path> existingClassPath(JsonObject metadata) {
+        return nonNull(metadata.get("classPath")).stream()
+                .flatMap(entries -> ItfValues.requireArray(entries).asList().stream())
                 .filter(JsonElement::isJsonPrimitive)
                 .map(entry -> new File(entry.getAsString()))
                 .filter(File::exists)
@@ -82,16 +85,16 @@ public record ItfFile(
     }
 
     /// Returns the network with which the trace was found, if the file records it.
-    public Optional<Network> foundOver() {
-        return network.flatMap(label ->
+    public Optional<Network> recordedNetwork() {
+        return networkName.flatMap(networkLabel ->
                 Arrays.stream(Network.values())
-                        .filter(each -> each.label().equals(label))
+                        .filter(candidateNetwork -> candidateNetwork.label().equals(networkLabel))
                         .findFirst());
     }
 
     /// Formats a trace with one line per state, so that two traces can be compared with a
     /// line diff.
-    public static String text(JsonObject trace) {
+    public static String formatTrace(JsonObject trace) {
         var text = new StringBuilder("{\n");
         text.append("  \"#meta\": ").append(trace.get("#meta")).append(",\n");
         text.append("  \"vars\": ").append(trace.get("vars")).append(",\n");
@@ -99,35 +102,35 @@ public record ItfFile(
             text.append("  \"loop\": ").append(trace.get("loop")).append(",\n");
         }
         text.append(
-                ItfValues.array(trace.get("states")).asList().stream()
+                ItfValues.requireArray(trace.get("states")).asList().stream()
                         .map(JsonElement::toString)
                         .collect(
                                 Collectors.joining(
                                         ",\n    ", "  \"states\": [\n    ", "\n  ]\n}\n")));
-        return ControlCharacters.json(text.toString());
+        return ControlCharacters.escapeInJson(text.toString());
     }
 
-    /// Like [#text], with a checksum that lets a later command overwrite the file.
-    public static String sealed(JsonObject trace) {
-        return FileChecksum.inJson("\"#meta\": {", text(trace));
+    /// Like [#formatTrace], with a checksum that lets a later command overwrite the file.
+    public static String formatWithChecksum(JsonObject trace) {
+        return FileChecksum.insertIntoJson("\"#meta\": {", formatTrace(trace));
     }
 
-    private static Integer loop(JsonElement index, int states) {
-        var text = ItfValues.text(index);
-        if (text.matches("\\d{1,9}") && Integer.parseInt(text) < states) {
+    private static Integer parseLoopIndex(JsonElement indexJson, int stateCount) {
+        var text = ItfValues.requireString(indexJson);
+        if (text.matches("\\d{1,9}") && Integer.parseInt(text) < stateCount) {
             return Integer.valueOf(text);
         }
         throw new ItfException(
                 "the trace's loop index %s is invalid; expected a state index below %d"
-                        .formatted(text, states));
+                        .formatted(text, stateCount));
     }
 
-    private static JsonObject parse(String text) {
+    private static JsonObject parseJsonObject(String text) {
         try {
-            if (InputText.json(text) instanceof JsonObject object) {
+            if (InputText.parseJson(text) instanceof JsonObject object) {
                 return object;
             }
-        } catch (InputText.TooDeepException e) {
+        } catch (InputText.NestingTooDeepException e) {
             throw new ItfException("the trace cannot be read: " + e.getMessage(), e);
         } catch (JsonParseException e) {
             throw new ItfException(
@@ -136,115 +139,125 @@ public record ItfFile(
         throw new ItfException("expected a JSON object at the top level of the trace");
     }
 
-    private static TraceTree traceTree(JsonArray states) {
+    private static TraceTree parseTrace(JsonArray states) {
         if (states.isEmpty()) {
             throw new ItfException("the trace has no states; expected at least one state");
         }
-        var steps = new ArrayList<TraceTree.Moment>();
+        var steps = new ArrayList<TraceTree.TraceStep>();
         for (var json : states.asList().subList(1, states.size())) {
-            steps.add(new TraceTree.Moment(event(object(json)), snapshot(object(json))));
+            steps.add(
+                    new TraceTree.TraceStep(
+                            parseEvent(requireObject(json)), parseSnapshot(requireObject(json))));
         }
-        return new TraceTree(snapshot(object(states.get(0))), steps);
+        return new TraceTree(parseSnapshot(requireObject(states.get(0))), steps);
     }
 
     /// Returns a state after a round trip through JSON, for comparison with a stored one.
-    static Snapshot jsonRoundTrip(Snapshot snapshot) {
-        return snapshot(ItfTrace.state(new JsonObject(), snapshot));
+    static StateSnapshot jsonRoundTrip(StateSnapshot snapshot) {
+        return parseSnapshot(ItfWriter.stateJson(new JsonObject(), snapshot));
     }
 
     /// Returns an event after a round trip through JSON.
     static TraceEvent jsonRoundTrip(TraceEvent event) {
         var state = new JsonObject();
-        state.add("#meta", ItfTrace.meta(0, event));
-        return event(state);
+        state.add("#meta", ItfWriter.metadataJson(0, event));
+        return parseEvent(state);
     }
 
-    private static Snapshot snapshot(JsonObject state) {
-        return new Snapshot(
-                hosts(requiredMember(state, "hosts")),
-                ItfValues.tree(requiredMember(state, "network")),
-                Optional.ofNullable(state.get("shared")).map(ItfValues::tree),
-                Optional.ofNullable(state.get("ghost")).map(ItfValues::tree),
-                Optional.ofNullable(state.get("environment")).map(ItfValues::tree));
+    private static StateSnapshot parseSnapshot(JsonObject state) {
+        return new StateSnapshot(
+                parseHosts(requiredMember(state, "hosts")),
+                ItfValues.fromJson(requiredMember(state, "network")),
+                Optional.ofNullable(state.get("shared")).map(ItfValues::fromJson),
+                Optional.ofNullable(state.get("ghost")).map(ItfValues::fromJson),
+                Optional.ofNullable(state.get("environment")).map(ItfValues::fromJson));
     }
 
-    private static Map<String, Tree> hosts(JsonElement json) {
-        var hosts = ImmutableMap.<String, Tree>builder();
-        for (var each : ItfValues.array(requiredMember(object(json), "#map"))) {
-            var entry = ItfValues.array(each);
-            if (entry.size() != 2) {
-                throw ItfValues.unexpected("a [name, state] pair for a host", entry);
+    private static Map<String, ValueTree> parseHosts(JsonElement json) {
+        var hosts = ImmutableMap.<String, ValueTree>builder();
+        for (var entryJson : ItfValues.requireArray(requiredMember(requireObject(json), "#map"))) {
+            var nameAndState = ItfValues.requireArray(entryJson);
+            if (nameAndState.size() != 2) {
+                throw ItfValues.unexpectedValueError(
+                        "a [name, state] pair for a host", nameAndState);
             }
-            hosts.put(ItfValues.text(entry.get(0)), ItfValues.tree(entry.get(1)));
+            hosts.put(
+                    ItfValues.requireString(nameAndState.get(0)),
+                    ItfValues.fromJson(nameAndState.get(1)));
         }
         return hosts.buildKeepingLast();
     }
 
-    private static TraceEvent event(JsonObject state) {
-        var meta = state.get("#meta") instanceof JsonObject object ? object : new JsonObject();
-        var kind = optionalString(meta, "environment").orElse("drop");
-        if (!kind.equals("drop")) {
-            var details = new LinkedHashMap<>(parameters(meta));
-            details.keySet().removeAll(List.of("index", "environment"));
-            return new TraceEvent.Happened(kind, details);
+    private static TraceEvent parseEvent(JsonObject state) {
+        var metadata = state.get("#meta") instanceof JsonObject object ? object : new JsonObject();
+        var eventKind = optionalString(metadata, "environment").orElse("drop");
+        if (!eventKind.equals("drop")) {
+            var eventDetails = new LinkedHashMap<>(parseParameters(metadata));
+            eventDetails.keySet().removeAll(List.of("index", "environment"));
+            return new TraceEvent.EnvironmentEvent(eventKind, eventDetails);
         }
-        if (meta.get("packet") instanceof JsonObject packet) {
-            var position = meta.get("position") instanceof JsonPrimitive number ? number : null;
-            return new TraceEvent.Dropped(
-                    ItfValues.tree(packet), position == null ? 0 : position(position));
+        if (metadata.get("packet") instanceof JsonObject packet) {
+            var queuePosition =
+                    metadata.get("position") instanceof JsonPrimitive number ? number : null;
+            return new TraceEvent.PacketDrop(
+                    ItfValues.fromJson(packet),
+                    queuePosition == null ? 0 : parseQueuePosition(queuePosition));
         }
-        return optionalString(meta, "action")
-                .<TraceEvent>map(action ->
-                        new TraceEvent.Taken(
-                                optionalString(meta, "host"),
-                                action,
-                                parameters(meta.get("params")),
-                                nonNull(meta.get("received")).map(ItfValues::tree),
-                                sentPackets(meta.get("sent"))))
-                .orElseGet(TraceEvent.Untold::new);
+        return optionalString(metadata, "action")
+                .<TraceEvent>map(actionName ->
+                        new TraceEvent.ActionStep(
+                                optionalString(metadata, "host"),
+                                actionName,
+                                parseParameters(metadata.get("params")),
+                                nonNull(metadata.get("received")).map(ItfValues::fromJson),
+                                parseSentPackets(metadata.get("sent"))))
+                .orElseGet(TraceEvent.UnrecordedStep::new);
     }
 
-    private static int position(JsonPrimitive json) {
+    private static int parseQueuePosition(JsonPrimitive json) {
         try {
             return json.getAsInt();
         } catch (NumberFormatException _) {
-            throw ItfValues.unexpected("a queue position", json);
+            throw ItfValues.unexpectedValueError("a queue position", json);
         }
     }
 
-    private static Map<String, Tree> parameters(@Nullable JsonElement json) {
-        var parameters = ImmutableMap.<String, Tree>builder();
+    private static Map<String, ValueTree> parseParameters(@Nullable JsonElement json) {
+        var parameters = ImmutableMap.<String, ValueTree>builder();
         if (json instanceof JsonObject object) {
             object.entrySet()
-                    .forEach(
-                            each -> parameters.put(each.getKey(), ItfValues.tree(each.getValue())));
+                    .forEach(parameterEntry ->
+                            parameters.put(
+                                    parameterEntry.getKey(),
+                                    ItfValues.fromJson(parameterEntry.getValue())));
         }
         return parameters.buildKeepingLast();
     }
 
-    private static List<Tree> sentPackets(@Nullable JsonElement json) {
+    private static List<ValueTree> parseSentPackets(@Nullable JsonElement json) {
         return json instanceof JsonArray array
-                ? array.asList().stream().map(ItfValues::tree).toList()
+                ? array.asList().stream().map(ItfValues::fromJson).toList()
                 : List.of();
     }
 
-    private static Map<String, String> settings(@Nullable JsonElement json) {
-        var settings = ImmutableMap.<String, String>builder();
+    private static Map<String, String> parseBoundSettings(@Nullable JsonElement json) {
+        var boundSettings = ImmutableMap.<String, String>builder();
         if (json instanceof JsonObject bounds) {
             bounds.entrySet()
-                    .forEach(bound -> settings.put(bound.getKey(), setting(bound.getValue())));
+                    .forEach(bound ->
+                            boundSettings.put(bound.getKey(), parseBoundValue(bound.getValue())));
         }
-        return settings.buildKeepingLast();
+        return boundSettings.buildKeepingLast();
     }
 
-    private static String setting(JsonElement json) {
+    private static String parseBoundValue(JsonElement json) {
         return json instanceof JsonArray list
-                ? BoundsType.setting(list.asList().stream().map(ItfValues::text).toList())
-                : ItfValues.text(json);
+                ? BoundsType.setting(list.asList().stream().map(ItfValues::requireString).toList())
+                : ItfValues.requireString(json);
     }
 
     private static Optional<String> optionalString(JsonObject json, String name) {
-        return nonNull(json.get(name)).map(ItfValues::text);
+        return nonNull(json.get(name)).map(ItfValues::requireString);
     }
 
     private static Optional<JsonElement> nonNull(@Nullable JsonElement json) {
@@ -261,10 +274,10 @@ public record ItfFile(
         return member;
     }
 
-    private static JsonObject object(JsonElement json) {
+    private static JsonObject requireObject(JsonElement json) {
         if (json instanceof JsonObject object) {
             return object;
         }
-        throw ItfValues.unexpected("a JSON object", json);
+        throw ItfValues.unexpectedValueError("a JSON object", json);
     }
 }

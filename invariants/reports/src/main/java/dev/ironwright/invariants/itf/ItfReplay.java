@@ -6,9 +6,9 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
@@ -23,162 +23,189 @@ import java.util.Optional;
 public final class ItfReplay {
 
     private final Instance instance;
-    private final Stepper stepper;
+    private final SuccessorGenerator stepper;
 
     public ItfReplay(Instance instance) {
         this.instance = instance;
-        this.stepper = new Stepper(instance);
+        this.stepper = new SuccessorGenerator(instance);
     }
 
     /// The result of replaying a stored trace against a model.
-    public sealed interface Answer {
+    public sealed interface ReplayResult {
 
         /// The entire trace is an execution of the model.
-        record Accepted(Trace trace) implements Answer {}
+        record Accepted(Trace trace) implements ReplayResult {}
 
         /// The trace's first state is not an initial state of the model.
         ///
-        /// @param nearest its differences from the most similar initial state
-        record NoSuchStart(List<StateDifference> nearest) implements Answer {}
+        /// @param differencesFromNearest its differences from the most similar initial state
+        record NoMatchingInitialState(List<StateDifference> differencesFromNearest)
+                implements ReplayResult {}
 
         /// The model accepts a prefix of the trace, but rejects the next step.
-        record Refused(Trace prefix, TraceEvent event, Reason reason) implements Answer {}
+        record Rejected(Trace acceptedPrefix, TraceEvent event, RejectionReason reason)
+                implements ReplayResult {}
     }
 
     /// The reason why the model rejects a step of a stored trace.
-    public sealed interface Reason {
+    public sealed interface RejectionReason {
 
         /// The model reaches the recorded state, but only by a different step.
-        record AnotherStep(List<TraceEvent> alternatives) implements Reason {}
+        record StepMismatch(List<TraceEvent> alternativeEvents) implements RejectionReason {}
 
         /// The recorded step is enabled, but leads to a different state.
         ///
-        /// @param changes the differences between the model's state and the recorded state
-        record AnotherState(TraceEvent nearest, List<StateDifference> changes) implements Reason {}
+        /// @param differences the differences between the model's state and the recorded state
+        record StateMismatch(TraceEvent nearestEvent, List<StateDifference> differences)
+                implements RejectionReason {}
 
         /// The recorded action is disabled in the model.
         ///
-        /// @param hosts the reason for each host
-        record NotEnabled(List<Disabled> hosts) implements Reason {}
+        /// @param disabledReasons the reason for each host
+        record NotEnabled(List<Disabled> disabledReasons) implements RejectionReason {}
 
         /// The model does not have the recorded action or host.
-        record Unknown() implements Reason {}
+        record UnknownActionOrHost() implements RejectionReason {}
     }
 
     /// Replays a stored trace until the model rejects a step.
-    public Answer follow(TraceTree storedTrace) {
-        var start = matchingInitialState(storedTrace.initial());
-        if (start.isEmpty()) {
-            return new Answer.NoSuchStart(differencesFromNearestStart(storedTrace.initial()));
+    public ReplayResult replay(TraceTree storedTrace) {
+        var initialTrace = matchingInitialState(storedTrace.initialState());
+        if (initialTrace.isEmpty()) {
+            return new ReplayResult.NoMatchingInitialState(
+                    differencesFromNearestStart(storedTrace.initialState()));
         }
-        var trace = start.get();
-        for (var recordedStep : storedTrace.later()) {
+        var trace = initialTrace.get();
+        for (var recordedStep : storedTrace.steps()) {
             var successors = stepper.successors(trace.last());
-            var match = successors.stream().filter(each -> matches(each, recordedStep)).findFirst();
-            if (match.isEmpty()) {
-                return new Answer.Refused(
+            var matchingStep =
+                    successors.stream()
+                            .filter(transition -> matchesRecordedStep(transition, recordedStep))
+                            .findFirst();
+            if (matchingStep.isEmpty()) {
+                return new ReplayResult.Rejected(
                         trace,
                         recordedStep.event(),
                         rejectionReason(trace, successors, recordedStep));
             }
-            trace = trace.then(match.get());
+            trace = trace.then(matchingStep.get());
         }
-        return new Answer.Accepted(trace);
+        return new ReplayResult.Accepted(trace);
     }
 
-    private Optional<Trace> matchingInitialState(Snapshot recorded) {
-        return stepper.initial().stream()
+    private Optional<Trace> matchingInitialState(StateSnapshot recordedState) {
+        return stepper.initialStates().stream()
                 .map(state -> new Trace(state, List.of()))
-                .filter(trace -> serialized(trace).equals(recorded))
+                .filter(trace -> serialized(trace).equals(recordedState))
                 .findFirst();
     }
 
-    private List<StateDifference> differencesFromNearestStart(Snapshot recorded) {
-        return stepper.initial().stream()
+    private List<StateDifference> differencesFromNearestStart(StateSnapshot recordedState) {
+        return stepper.initialStates().stream()
                 .map(state ->
-                        StateDifference.between(serialized(new Trace(state, List.of())), recorded))
+                        StateDifference.between(
+                                serialized(new Trace(state, List.of())), recordedState))
                 .min(comparingInt(List::size))
                 .orElse(List.of());
     }
 
-    private boolean matches(Trace.Transition step, TraceTree.Moment recorded) {
-        return sameEvent(step, recorded.event()) && serialized(step).equals(recorded.after());
+    private boolean matchesRecordedStep(Trace.Transition step, TraceTree.TraceStep recordedStep) {
+        return isSameEvent(step, recordedStep.event())
+                && serialized(step).equals(recordedStep.stateAfter());
     }
 
-    private boolean sameEvent(Trace.Transition step, TraceEvent recorded) {
-        return recorded instanceof TraceEvent.Untold || serialized(step.step()).equals(recorded);
+    private boolean isSameEvent(Trace.Transition step, TraceEvent recordedEvent) {
+        return recordedEvent instanceof TraceEvent.UnrecordedStep
+                || serialized(step.step()).equals(recordedEvent);
     }
 
-    private Reason rejectionReason(
-            Trace prefix, List<Trace.Transition> steps, TraceTree.Moment recorded) {
-        var alternatives =
-                steps.stream()
-                        .filter(each -> serialized(each).equals(recorded.after()))
-                        .map(each -> serialized(each.step()))
+    private RejectionReason rejectionReason(
+            Trace acceptedPrefix,
+            List<Trace.Transition> successors,
+            TraceTree.TraceStep recordedStep) {
+        var alternativeEvents =
+                successors.stream()
+                        .filter(transition ->
+                                serialized(transition).equals(recordedStep.stateAfter()))
+                        .map(transition -> serialized(transition.step()))
                         .toList();
-        if (!alternatives.isEmpty()) {
-            return new Reason.AnotherStep(alternatives);
+        if (!alternativeEvents.isEmpty()) {
+            return new RejectionReason.StepMismatch(alternativeEvents);
         }
-        return steps.stream()
-                .filter(each -> sameAction(serialized(each.step()), recorded.event()))
-                .<Reason>map(each -> stateMismatch(each, recorded))
+        return successors.stream()
+                .filter(transition ->
+                        isSameAction(serialized(transition.step()), recordedStep.event()))
+                .<RejectionReason>map(transition -> stateMismatch(transition, recordedStep))
                 .min(comparingInt(ItfReplay::differenceCount))
-                .orElseGet(() -> notEnabled(prefix, recorded.event()));
+                .orElseGet(() -> explainDisabledAction(acceptedPrefix, recordedStep.event()));
     }
 
-    private Reason.AnotherState stateMismatch(Trace.Transition step, TraceTree.Moment recorded) {
-        return new Reason.AnotherState(
+    private RejectionReason.StateMismatch stateMismatch(
+            Trace.Transition step, TraceTree.TraceStep recordedStep) {
+        return new RejectionReason.StateMismatch(
                 serialized(step.step()),
-                StateDifference.between(serialized(step), recorded.after()));
+                StateDifference.between(serialized(step), recordedStep.stateAfter()));
     }
 
-    private static int differenceCount(Reason reason) {
-        return reason instanceof Reason.AnotherState(var _, var changes) ? changes.size() : 0;
+    private static int differenceCount(RejectionReason reason) {
+        return reason instanceof RejectionReason.StateMismatch(var _, var differences)
+                ? differences.size()
+                : 0;
     }
 
     /// Returns whether two events have the same host, action and parameters.
-    private static boolean sameAction(TraceEvent one, TraceEvent other) {
-        return switch (one) {
-            case TraceEvent.Taken actionEvent ->
-                    other instanceof TraceEvent.Taken recorded
-                            && actionEvent.host().equals(recorded.host())
-                            && actionEvent.action().equals(recorded.action())
-                            && actionEvent.parameters().equals(recorded.parameters());
-            case TraceEvent.Dropped(var packet, var _) ->
-                    other instanceof TraceEvent.Dropped(var recorded, var _)
-                            && packet.equals(recorded);
-            case TraceEvent.Happened environmentEvent -> environmentEvent.equals(other);
-            case TraceEvent.Untold() -> true;
+    private static boolean isSameAction(TraceEvent modelEvent, TraceEvent recordedEvent) {
+        return switch (modelEvent) {
+            case TraceEvent.ActionStep actionEvent ->
+                    recordedEvent instanceof TraceEvent.ActionStep recordedValue
+                            && actionEvent.hostName().equals(recordedValue.hostName())
+                            && actionEvent.actionName().equals(recordedValue.actionName())
+                            && actionEvent.parameters().equals(recordedValue.parameters());
+            case TraceEvent.PacketDrop(var packet, var _) ->
+                    recordedEvent instanceof TraceEvent.PacketDrop(var recordedValue, var _)
+                            && packet.equals(recordedValue);
+            case TraceEvent.EnvironmentEvent environmentEvent ->
+                    environmentEvent.equals(recordedEvent);
+            case TraceEvent.UnrecordedStep() -> true;
         };
     }
 
-    private Reason notEnabled(Trace prefix, TraceEvent event) {
-        if (!(event instanceof TraceEvent.Taken(var host, var action, var _, var _, var _))) {
-            return new Reason.Unknown();
+    private RejectionReason explainDisabledAction(Trace acceptedPrefix, TraceEvent event) {
+        if (!(event
+                instanceof TraceEvent.ActionStep(var host, var actionName, var _, var _, var _))) {
+            return new RejectionReason.UnknownActionOrHost();
         }
-        var disabled =
-                stepper.disabled(prefix.last()).stream()
-                        .filter(each -> each.action().getClass().getSimpleName().equals(action))
+        var disabledActions =
+                stepper.disabledActions(acceptedPrefix.last()).stream()
+                        .filter(disabledAction ->
+                                disabledAction
+                                        .action()
+                                        .getClass()
+                                        .getSimpleName()
+                                        .equals(actionName))
                         .toList();
         var disabledOnHostStream =
-                disabled.stream().filter(each -> host.equals(each.host().map(Object::toString)));
+                disabledActions.stream()
+                        .filter(disabledAction ->
+                                host.equals(disabledAction.host().map(Object::toString)));
         var disabledOnHost = disabledOnHostStream.toList();
-        if (disabled.isEmpty()) {
-            return new Reason.Unknown();
+        if (disabledActions.isEmpty()) {
+            return new RejectionReason.UnknownActionOrHost();
         }
-        return new Reason.NotEnabled(disabledOnHost.isEmpty() ? disabled : disabledOnHost);
+        return new RejectionReason.NotEnabled(
+                disabledOnHost.isEmpty() ? disabledActions : disabledOnHost);
     }
 
-    private Snapshot serialized(Trace trace) {
+    private StateSnapshot serialized(Trace trace) {
         return serialized(trace.last());
     }
 
-    private Snapshot serialized(Trace.Transition transition) {
+    private StateSnapshot serialized(Trace.Transition transition) {
         return serialized(transition.after());
     }
 
-    private Snapshot serialized(GlobalState state) {
-        return ItfFile.jsonRoundTrip(Snapshot.of(state, instance.setup().network()));
+    private StateSnapshot serialized(GlobalState state) {
+        return ItfFile.jsonRoundTrip(StateSnapshot.of(state, instance.setup().network()));
     }
 
     private TraceEvent serialized(Step step) {

@@ -7,8 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.internal.input.InputText;
-import dev.ironwright.invariants.report.Tree;
-import dev.ironwright.invariants.report.Trees;
+import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.invariants.report.ValueTrees;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -23,42 +23,46 @@ public final class ItfValues {
     private ItfValues() {}
 
     /// A value as JSON.
-    public static JsonElement json(Tree tree) {
+    public static JsonElement toJson(ValueTree tree) {
         return switch (tree) {
-            case Tree.Flag(var value) -> new JsonPrimitive(value);
-            case Tree.Whole(var value) -> object("#bigint", new JsonPrimitive(value.toString()));
-            case Tree.Text(var value) -> new JsonPrimitive(value);
-            case Tree.Fields(var fields, var _) -> {
+            case ValueTree.BooleanValue(var value) -> new JsonPrimitive(value);
+            case ValueTree.WholeNumber(var value) ->
+                    singleKeyObject("#bigint", new JsonPrimitive(value.toString()));
+            case ValueTree.Text(var value) -> new JsonPrimitive(value);
+            case ValueTree.RecordFields(var fields, var _) -> {
                 var object = new JsonObject();
-                fields.forEach((name, value) -> object.add(name, json(value)));
+                fields.forEach((name, value) -> object.add(name, toJson(value)));
                 yield object;
             }
-            case Tree.Variant(var tag, var value) -> {
-                var object = object("tag", new JsonPrimitive(tag));
-                object.add("value", json(value));
+            case ValueTree.Variant(var tag, var value) -> {
+                var object = singleKeyObject("tag", new JsonPrimitive(tag));
+                object.add("value", toJson(value));
                 yield object;
             }
-            case Tree.Sequence(var elements) -> array(elements);
-            case Tree.Tuple(var elements) -> object("#tup", array(elements));
-            case Tree.Group(var elements) -> object("#set", array(elements));
-            case Tree.Table(var entries) -> object("#map", entries(entries));
-            case Tree.Opaque(var text) -> object("#unserializable", new JsonPrimitive(text));
+            case ValueTree.Sequence(var elements) -> encodeArray(elements);
+            case ValueTree.Tuple(var elements) -> singleKeyObject("#tup", encodeArray(elements));
+            case ValueTree.ElementSet(var elements) ->
+                    singleKeyObject("#set", encodeArray(elements));
+            case ValueTree.SortedMapValue(var entries) ->
+                    singleKeyObject("#map", encodeEntries(entries));
+            case ValueTree.Opaque(var text) ->
+                    singleKeyObject("#unserializable", new JsonPrimitive(text));
         };
     }
 
-    private static JsonArray array(List<Tree> elements) {
+    private static JsonArray encodeArray(List<ValueTree> elements) {
         var array = new JsonArray();
-        elements.forEach(element -> array.add(json(element)));
+        elements.forEach(element -> array.add(toJson(element)));
         return array;
     }
 
-    private static JsonArray entries(List<Tree.Entry> entries) {
+    private static JsonArray encodeEntries(List<ValueTree.MapEntry> entries) {
         var array = new JsonArray();
-        entries.forEach(entry -> array.add(array(List.of(entry.key(), entry.value()))));
+        entries.forEach(entry -> array.add(encodeArray(List.of(entry.key(), entry.value()))));
         return array;
     }
 
-    private static JsonObject object(String name, JsonElement value) {
+    private static JsonObject singleKeyObject(String name, JsonElement value) {
         var object = new JsonObject();
         object.add(name, value);
         return object;
@@ -67,25 +71,27 @@ public final class ItfValues {
     /// Decodes a value.
     ///
     /// @throws ItfException if the JSON is not a valid ITF value
-    public static Tree tree(JsonElement json) {
+    public static ValueTree fromJson(JsonElement json) {
         return switch (json) {
-            case JsonPrimitive primitive -> primitive(primitive);
-            case JsonArray array -> new Tree.Sequence(trees(array));
-            case JsonObject object -> object(object);
+            case JsonPrimitive primitive -> decodePrimitive(primitive);
+            case JsonArray array -> new ValueTree.Sequence(decodeElements(array));
+            case JsonObject object -> decodeObject(object);
             case JsonNull _ ->
                     throw new ItfException("expected a value in the trace, but found null");
-            default -> throw unexpected("a value", json);
+            default -> throw unexpectedValueError("a value", json);
         };
     }
 
-    private static Tree primitive(JsonPrimitive json) {
+    private static ValueTree decodePrimitive(JsonPrimitive json) {
         if (json.isBoolean()) {
-            return new Tree.Flag(json.getAsBoolean());
+            return new ValueTree.BooleanValue(json.getAsBoolean());
         }
-        return json.isNumber() ? number(json.getAsString()) : new Tree.Text(json.getAsString());
+        return json.isNumber()
+                ? decodeInteger(json.getAsString())
+                : new ValueTree.Text(json.getAsString());
     }
 
-    private static Tree object(JsonObject object) {
+    private static ValueTree decodeObject(JsonObject object) {
         var taggedValue =
                 object.entrySet().stream()
                         .flatMap(field -> decodeTagged(field.getKey(), field.getValue()).stream())
@@ -94,73 +100,76 @@ public final class ItfValues {
             return taggedValue.get();
         }
         if (object.size() == 2 && object.has("value") && isText(object.get("tag"))) {
-            return new Tree.Variant(text(object.get("tag")), tree(object.get("value")));
+            return new ValueTree.Variant(
+                    requireString(object.get("tag")), fromJson(object.get("value")));
         }
-        var fields = new LinkedHashMap<String, Tree>();
-        object.entrySet().forEach(field -> fields.put(field.getKey(), tree(field.getValue())));
-        return new Tree.Fields(fields, Optional.empty());
+        var fields = new LinkedHashMap<String, ValueTree>();
+        object.entrySet().forEach(field -> fields.put(field.getKey(), fromJson(field.getValue())));
+        return new ValueTree.RecordFields(fields, Optional.empty());
     }
 
     /// Decodes a value with an ITF type tag such as `#set`. Returns empty if the key is not
     /// such a tag.
-    private static Optional<Tree> decodeTagged(String tag, JsonElement value) {
+    private static Optional<ValueTree> decodeTagged(String tag, JsonElement value) {
         return switch (tag) {
-            case "#bigint" -> Optional.of(number(text(value)));
-            case "#tup" -> Optional.of(new Tree.Tuple(trees(array(value))));
-            case "#set" -> Optional.of(Trees.group(trees(array(value))));
-            case "#map" -> Optional.of(Trees.table(entries(array(value))));
-            case "#unserializable" -> Optional.of(new Tree.Opaque(text(value)));
+            case "#bigint" -> Optional.of(decodeInteger(requireString(value)));
+            case "#tup" -> Optional.of(new ValueTree.Tuple(decodeElements(requireArray(value))));
+            case "#set" -> Optional.of(ValueTrees.setOf(decodeElements(requireArray(value))));
+            case "#map" -> Optional.of(ValueTrees.mapOf(decodeEntries(requireArray(value))));
+            case "#unserializable" -> Optional.of(new ValueTree.Opaque(requireString(value)));
             default -> Optional.empty();
         };
     }
 
-    private static List<Tree> trees(JsonArray array) {
-        return array.asList().stream().map(ItfValues::tree).toList();
+    private static List<ValueTree> decodeElements(JsonArray array) {
+        return array.asList().stream().map(ItfValues::fromJson).toList();
     }
 
-    private static List<Tree.Entry> entries(JsonArray array) {
-        var entries = new ArrayList<Tree.Entry>();
-        for (var each : array) {
-            var pair = array(each);
-            if (pair.size() != 2) {
+    private static List<ValueTree.MapEntry> decodeEntries(JsonArray array) {
+        var entries = new ArrayList<ValueTree.MapEntry>();
+        for (var entryJson : array) {
+            var keyAndValue = requireArray(entryJson);
+            if (keyAndValue.size() != 2) {
                 throw new ItfException(
                         "expected a [key, value] pair in a #map, but found "
-                                + InputText.excerpt(pair));
+                                + InputText.excerpt(keyAndValue));
             }
-            entries.add(new Tree.Entry(tree(pair.get(0)), tree(pair.get(1))));
+            entries.add(
+                    new ValueTree.MapEntry(
+                            fromJson(keyAndValue.get(0)), fromJson(keyAndValue.get(1))));
         }
         return entries;
     }
 
-    private static Tree number(String text) {
+    private static ValueTree decodeInteger(String text) {
         try {
-            return new Tree.Whole(new BigInteger(text));
+            return new ValueTree.WholeNumber(new BigInteger(text));
         } catch (NumberFormatException _) {
-            throw unexpected("an integer", text);
+            throw unexpectedValueError("an integer", text);
         }
     }
 
-    static ItfException unexpected(String expected, Object found) {
+    static ItfException unexpectedValueError(String expectedDescription, Object actualValue) {
         return new ItfException(
                 "expected %s in the trace, but found %s"
-                        .formatted(expected, InputText.excerpt(found)));
+                        .formatted(expectedDescription, InputText.excerpt(actualValue)));
     }
 
     private static boolean isText(JsonElement json) {
         return json instanceof JsonPrimitive primitive && primitive.isString();
     }
 
-    static String text(JsonElement json) {
+    static String requireString(JsonElement json) {
         if (json instanceof JsonPrimitive primitive) {
             return primitive.getAsString();
         }
-        throw unexpected("a string", json);
+        throw unexpectedValueError("a string", json);
     }
 
-    static JsonArray array(JsonElement json) {
+    static JsonArray requireArray(JsonElement json) {
         if (json instanceof JsonArray array) {
             return array;
         }
-        throw unexpected("an array", json);
+        throw unexpectedValueError("an array", json);
     }
 }

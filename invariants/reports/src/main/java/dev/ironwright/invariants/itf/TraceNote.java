@@ -12,59 +12,60 @@ import java.util.List;
 
 /// Commentary on a state of a trace, stored under `notes` in the trace's `#meta`.
 ///
-/// @param state the zero-based index of the state
-public record TraceNote(int state, String text) {
+/// @param stateIndex the zero-based index of the state
+public record TraceNote(int stateIndex, String text) {
 
-    private static final String KEY = "notes";
+    private static final String NOTES_KEY = "notes";
 
     /// Returns a scenario's introduction, and its notes on the states that the replay reveals.
-    public static List<TraceNote> of(ReplayResult replayResult) {
+    public static List<TraceNote> notesOf(ReplayResult replayResult) {
         var notes =
                 new ArrayList<>(
-                        introduction(
-                                replayResult.scenario().title(), replayResult.scenario().story()));
+                        introductionNotes(
+                                replayResult.scenario().title(),
+                                replayResult.scenario().description()));
         int stateCount = replayResult.trace().map(trace -> trace.length()).orElse(0);
         replayResult.notes().stream()
-                .filter(note -> note.position() < stateCount)
-                .forEach(note -> notes.add(new TraceNote(note.position(), note.line().text())));
+                .filter(note -> note.stepCount() < stateCount)
+                .forEach(note -> notes.add(new TraceNote(note.stepCount(), note.line().text())));
         return notes;
     }
 
     /// Returns a scenario's title and description as a note on the initial state, if it has a
     /// description.
-    public static List<TraceNote> introduction(String title, String description) {
+    public static List<TraceNote> introductionNotes(String title, String description) {
         return description.isBlank()
                 ? List.of()
                 : List.of(new TraceNote(0, (title + "\n\n" + description).strip()));
     }
 
-    /// Adds notes to a trace that [ItfTrace] created, and returns the trace.
-    public static JsonObject addTo(JsonObject trace, List<TraceNote> notes) {
-        var array = new JsonArray();
+    /// Adds notes to a trace that [ItfWriter] created, and returns the trace.
+    public static JsonObject addToTrace(JsonObject trace, List<TraceNote> notes) {
+        var notesArray = new JsonArray();
         for (var note : notes) {
             var json = new JsonObject();
-            json.addProperty("state", note.state);
+            json.addProperty("state", note.stateIndex);
             json.addProperty("text", note.text);
-            array.add(json);
+            notesArray.add(json);
         }
-        if (!array.isEmpty()) {
-            trace.getAsJsonObject("#meta").add(KEY, array);
+        if (!notesArray.isEmpty()) {
+            trace.getAsJsonObject("#meta").add(NOTES_KEY, notesArray);
         }
         return trace;
     }
 
     /// Reads the notes in a trace's `#meta`. Other tools may use the key differently, so entries
     /// of another form are ignored.
-    static List<TraceNote> read(JsonObject meta) {
+    static List<TraceNote> readNotes(JsonObject metadata) {
         var notes = new ArrayList<TraceNote>();
-        if (meta.get(KEY) instanceof JsonArray array) {
-            for (JsonElement entry : array) {
+        if (metadata.get(NOTES_KEY) instanceof JsonArray notesArray) {
+            for (JsonElement entry : notesArray) {
                 if (entry instanceof JsonObject note
-                        && note.get("state") instanceof JsonPrimitive state
-                        && state.isNumber()
-                        && state.getAsString().matches("\\d{1,9}")
+                        && note.get("state") instanceof JsonPrimitive stateIndexJson
+                        && stateIndexJson.isNumber()
+                        && stateIndexJson.getAsString().matches("\\d{1,9}")
                         && note.get("text") instanceof JsonPrimitive text) {
-                    notes.add(new TraceNote(state.getAsInt(), text.getAsString()));
+                    notes.add(new TraceNote(stateIndexJson.getAsInt(), text.getAsString()));
                 }
             }
         }

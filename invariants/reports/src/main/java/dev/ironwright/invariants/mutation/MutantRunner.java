@@ -7,8 +7,8 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.Liveness;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.liveness.LivenessChecker;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -24,19 +24,19 @@ import java.util.Optional;
 public final class MutantRunner {
 
     private final StateSpaceSignature originalSignature;
-    private final Plan plan;
+    private final Plan mutantPlan;
     private final Instance originalInstance;
 
-    /// @param original the result of checking the original model
-    /// @param plan the limits for each mutant
-    public MutantRunner(Report original, Plan plan) {
-        this.originalSignature = StateSpaceSignature.of(original);
-        this.plan = plan;
-        originalInstance = original.instance();
+    /// @param originalReport the result of checking the original model
+    /// @param mutantPlan the limits for each mutant
+    public MutantRunner(Report originalReport, Plan mutantPlan) {
+        this.originalSignature = StateSpaceSignature.of(originalReport);
+        this.mutantPlan = mutantPlan;
+        originalInstance = originalReport.instance();
     }
 
     /// Returns whether a model with this verdict is a valid baseline for mutation testing.
-    public static boolean isSound(Verdict verdict) {
+    public static boolean isValidBaseline(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Holds _ -> true;
             case Verdict.HoldsWithin(var limit, var _, var _) -> limit != Verdict.Limit.CANCELLED;
@@ -51,17 +51,21 @@ public final class MutantRunner {
     }
 
     /// Instantiates a mutant with the bounds, network and claims of the original model.
-    private Instance instantiate(Loaded mutant) {
-        var claims = originalInstance.model().claims().stream().map(ClaimType::name).toList();
-        var bounds = Maps.transformValues(ModelWords.bounds(originalInstance), ModelWords::setting);
+    private Instance instantiate(Loaded loadedMutant) {
+        var claimNames = originalInstance.model().claims().stream().map(ClaimType::name).toList();
+        var boundSettings =
+                Maps.transformValues(
+                        ModelDescriptions.boundValues(originalInstance),
+                        ModelDescriptions::formatBoundValue);
         var network = Optional.of(originalInstance.setup().network());
-        return mutant.model().claiming(claims).within(bounds, network);
+        return loadedMutant.model().claiming(claimNames).within(boundSettings, network);
     }
 
     /// Compiles and checks one mutant.
-    public MutantOutcome check(Mutant mutant, Control control) {
+    public MutantOutcome checkMutant(Mutant mutant, Control control) {
         try {
-            return explore(Loader.recompile(originalInstance.model(), mutant.sources()), control);
+            return modelCheckMutant(
+                    Loader.recompile(originalInstance.model(), mutant.sources()), control);
         } catch (LoadException e) {
             var firstDiagnostic = e.diagnostics().stream().findFirst();
             return new MutantOutcome.Uncompilable(
@@ -73,45 +77,53 @@ public final class MutantRunner {
         }
     }
 
-    private MutantOutcome explore(Loaded mutant, Control control) {
+    private MutantOutcome modelCheckMutant(Loaded loadedMutant, Control control) {
         try {
-            var instance = instantiate(mutant);
-            return classify(
-                    Liveness.check(instance, plan.withAllCells(), control, Progress.Listener.SILENT)
+            var instance = instantiate(loadedMutant);
+            return classifyOutcome(
+                    LivenessChecker.check(
+                                    instance,
+                                    mutantPlan.withAllCells(),
+                                    control,
+                                    Progress.Listener.SILENT)
                             .report());
         } catch (MistakeException e) {
-            return new MutantOutcome.ByMistake(e.mistake());
+            return new MutantOutcome.KilledByError(e.mistake());
         } catch (IllegalArgumentException e) {
-            return new MutantOutcome.ByMistake(invalidBounds(mutant, e));
+            return new MutantOutcome.KilledByError(invalidBoundsError(loadedMutant, e));
         }
     }
 
-    private static Mistake invalidBounds(Loaded mutant, IllegalArgumentException thrown) {
+    private static Mistake invalidBoundsError(
+            Loaded loadedMutant, IllegalArgumentException exception) {
         return new Mistake(
                 Mistake.Kind.BAD_BOUNDS,
-                Mistake.Site.of(mutant.model().type()),
-                String.valueOf(thrown.getMessage()),
+                Mistake.Site.of(loadedMutant.model().type()),
+                String.valueOf(exception.getMessage()),
                 "");
     }
 
-    private MutantOutcome classify(Report report) {
-        long distinctStates = report.census().distinct();
+    private MutantOutcome classifyOutcome(Report report) {
+        long distinctStateCount = report.census().distinct();
         return switch (report.verdict()) {
-            case Verdict.Violated violated ->
-                    new MutantOutcome.ByClaim(violated.property(), violated.trace().length() - 1);
+            case Verdict.Violated violation ->
+                    new MutantOutcome.KilledByClaim(
+                            violation.property(), violation.trace().length() - 1);
             case Verdict.NotLive(var property, var _, var lasso) ->
-                    new MutantOutcome.ByClaim(property, lasso.trace().length() - 1);
+                    new MutantOutcome.KilledByClaim(property, lasso.trace().length() - 1);
             case Verdict.BrokenLink(var property, var _, var _, var _, var trace) ->
-                    new MutantOutcome.ByClaim(property, trace.length() - 1);
-            case Verdict.Deadlock(var trace) -> new MutantOutcome.ByDeadlock(trace.length() - 1);
-            case Verdict.Unreached(var goals) -> new MutantOutcome.ByGoal(goals);
-            case Verdict.Failed(var error, var _) -> new MutantOutcome.ByMistake(error);
+                    new MutantOutcome.KilledByClaim(property, trace.length() - 1);
+            case Verdict.Deadlock(var trace) ->
+                    new MutantOutcome.KilledByDeadlock(trace.length() - 1);
+            case Verdict.Unreached(var unreachedGoals) ->
+                    new MutantOutcome.KilledByGoal(unreachedGoals);
+            case Verdict.Failed(var error, var _) -> new MutantOutcome.KilledByError(error);
             case Verdict.HoldsWithin(var limit, var _, var _) ->
-                    new MutantOutcome.Stopped(limit, distinctStates);
+                    new MutantOutcome.StoppedAtLimit(limit, distinctStateCount);
             case Verdict.Holds() ->
                     StateSpaceSignature.of(report).equals(originalSignature)
-                            ? new MutantOutcome.Same()
-                            : new MutantOutcome.Survived(distinctStates);
+                            ? new MutantOutcome.Equivalent()
+                            : new MutantOutcome.Survived(distinctStateCount);
         };
     }
 }

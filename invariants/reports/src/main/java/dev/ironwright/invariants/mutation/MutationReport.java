@@ -11,11 +11,12 @@ import java.util.Map;
 
 /// The results of mutation testing for one model.
 ///
-/// @param original the result of checking the original model
-/// @param plan the limits for each mutant
-/// @param mutants the number of mutants selected
+/// @param originalReport the result of checking the original model
+/// @param mutantPlan the limits for each mutant
+/// @param mutantCount the number of mutants selected
 /// @param trials the mutants whose check finished
-public record MutationReport(Report original, Plan plan, int mutants, List<Trial> trials) {
+public record MutationReport(
+        Report originalReport, Plan mutantPlan, int mutantCount, List<MutantTrial> trials) {
 
     public MutationReport {
         trials = List.copyOf(trials);
@@ -23,63 +24,66 @@ public record MutationReport(Report original, Plan plan, int mutants, List<Trial
 
     /// Returns whether the unmodified model passed its check. If not, no mutant was tested.
     public boolean originalPasses() {
-        return MutantRunner.isSound(original.verdict());
+        return MutantRunner.isValidBaseline(originalReport.verdict());
     }
 
     /// Returns the mutants detected by a claim, a goal, a deadlock or an error.
-    public List<Trial> killed() {
-        return trials.stream().filter(each -> !each.fate().killers().isEmpty()).toList();
+    public List<MutantTrial> killedTrials() {
+        return trials.stream().filter(trial -> !trial.outcome().killerNames().isEmpty()).toList();
     }
 
-    public List<Trial> survived() {
+    public List<MutantTrial> survivingTrials() {
         return trialsWithOutcome(MutantOutcome.Survived.class);
     }
 
     /// Returns the mutants whose check reached a limit.
-    public List<Trial> stopped() {
-        return trialsWithOutcome(MutantOutcome.Stopped.class);
+    public List<MutantTrial> trialsStoppedAtLimit() {
+        return trialsWithOutcome(MutantOutcome.StoppedAtLimit.class);
     }
 
     /// Returns the mutants that are equivalent to the original model.
-    public List<Trial> same() {
-        return trialsWithOutcome(MutantOutcome.Same.class);
+    public List<MutantTrial> equivalentTrials() {
+        return trialsWithOutcome(MutantOutcome.Equivalent.class);
     }
 
-    public List<Trial> uncompilable() {
+    public List<MutantTrial> uncompilableTrials() {
         return trialsWithOutcome(MutantOutcome.Uncompilable.class);
     }
 
-    private List<Trial> trialsWithOutcome(Class<? extends MutantOutcome> outcomeType) {
-        return trials.stream().filter(each -> outcomeType.isInstance(each.fate())).toList();
+    private List<MutantTrial> trialsWithOutcome(Class<? extends MutantOutcome> outcomeType) {
+        return trials.stream().filter(trial -> outcomeType.isInstance(trial.outcome())).toList();
     }
 
     /// Returns the denominator of the score, which excludes equivalent and invalid mutants.
-    public int counted() {
-        return killed().size() + survived().size() + stopped().size();
+    public int scoredMutantCount() {
+        return killedTrials().size() + survivingTrials().size() + trialsStoppedAtLimit().size();
     }
 
     /// Returns the fraction of counted mutants that were killed, or 1 if none is counted.
-    public double score() {
-        return counted() == 0 ? 1 : (double) killed().size() / counted();
+    public double mutationScore() {
+        return scoredMutantCount() == 0 ? 1 : (double) killedTrials().size() / scoredMutantCount();
     }
 
-    public boolean interrupted() {
-        return trials.size() < mutants;
+    public boolean wasInterrupted() {
+        return trials.size() < mutantCount;
     }
 
     /// Returns the mutants by killer, most kills first. A check stops at its first violation,
     /// so other claims might kill the same mutant.
-    public Map<String, List<Mutant>> kills() {
+    public Map<String, List<Mutant>> mutantsByKiller() {
         var mutantsByKiller = new LinkedHashMap<String, List<Mutant>>();
-        for (var trial : killed()) {
-            for (var killer : trial.fate().killers()) {
-                mutantsByKiller.computeIfAbsent(killer, _ -> new ArrayList<>()).add(trial.mutant());
+        for (var trial : killedTrials()) {
+            for (var killerName : trial.outcome().killerNames()) {
+                mutantsByKiller
+                        .computeIfAbsent(killerName, _ -> new ArrayList<>())
+                        .add(trial.mutant());
             }
         }
-        var sorted = new LinkedHashMap<String, List<Mutant>>();
+        var sortedByKillCount = new LinkedHashMap<String, List<Mutant>>();
         mutantsByKiller.entrySet().stream()
-                .sorted((one, other) -> other.getValue().size() - one.getValue().size())
-                .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
-        return sorted;
+                .sorted((firstEntry, secondEntry) ->
+                        secondEntry.getValue().size() - firstEntry.getValue().size())
+                .forEach(entry -> sortedByKillCount.put(entry.getKey(), entry.getValue()));
+        return sortedByKillCount;
     }
 }

@@ -15,11 +15,13 @@ import java.util.Set;
 /// A signature of a model's explored state space, used to detect mutants that are equivalent to
 /// the original model.
 ///
-/// @param cells a hash of each evaluated action and its outcome, independent of class identity
-record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
+/// @param evaluationHashes a hash of each evaluated action and its outcome, independent of class
+///     identity
+record StateSpaceSignature(
+        long distinctStateCount, long generatedStateCount, Set<Long> evaluationHashes) {
 
     StateSpaceSignature {
-        cells = Set.copyOf(cells);
+        evaluationHashes = Set.copyOf(evaluationHashes);
     }
 
     static StateSpaceSignature of(Report report) {
@@ -27,35 +29,38 @@ record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
         var evaluationHashes = new HashSet<Long>();
         report.cells()
                 .forEach(evaluatedStep ->
-                        evaluationHashes.add(StableHash.of(Evaluation.of(evaluatedStep, network))));
+                        evaluationHashes.add(
+                                StableHash.of(ActionEvaluation.of(evaluatedStep, network))));
         return new StateSpaceSignature(
                 report.census().distinct(), report.census().generated(), evaluationHashes);
     }
 
     /// The inputs and outcomes of one action evaluation, ignoring why a disabled action is
     /// disabled.
-    private record Evaluation(
+    private record ActionEvaluation(
             Optional<HostId> host,
             Object action,
             Object state,
-            Optional<Object> read,
-            List<Effect> effects) {
+            Optional<Object> actionInput,
+            List<StepEffect> effects) {
 
-        static Evaluation of(Cell evaluatedStep, Network network) {
+        static ActionEvaluation of(Cell evaluatedStep, Network network) {
             var effects =
                     switch (evaluatedStep.outcome()) {
-                        case Outcome.Skip<?> _ -> List.<Effect>of();
+                        case Outcome.Skip<?> _ -> List.<StepEffect>of();
                         case Outcome.Stay<?> _ ->
                                 List.of(
-                                        new Effect(
+                                        new StepEffect(
                                                 evaluatedStep.state(),
                                                 List.of(),
                                                 Optional.empty()));
-                        case Outcome.Move<?> move -> List.of(Effect.of(move, network));
-                        case Outcome.OneOf<?>(var moves) ->
-                                moves.stream().map(move -> Effect.of(move, network)).toList();
+                        case Outcome.Move<?> move -> List.of(StepEffect.of(move, network));
+                        case Outcome.OneOf<?>(var alternatives) ->
+                                alternatives.stream()
+                                        .map(move -> StepEffect.of(move, network))
+                                        .toList();
                     };
-            return new Evaluation(
+            return new ActionEvaluation(
                     evaluatedStep.host(),
                     evaluatedStep.action(),
                     evaluatedStep.state(),
@@ -64,15 +69,16 @@ record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
         }
     }
 
-    private record Effect(Object next, List<Outcome.Send> sent, Optional<Object> shared) {
+    private record StepEffect(
+            Object nextState, List<Outcome.Send> sentMessages, Optional<Object> sharedVariables) {
 
         /// On a duplicating network, sending a packet twice is the same as sending it once.
-        static Effect of(Outcome.Move<?> move, Network network) {
-            var sent =
+        static StepEffect of(Outcome.Move<?> move, Network network) {
+            var sentMessages =
                     network == Network.UNORDERED_DUPLICATING
                             ? move.sent().stream().distinct().toList()
                             : move.sent();
-            return new Effect(move.next(), List.copyOf(sent), move.shared());
+            return new StepEffect(move.next(), List.copyOf(sentMessages), move.shared());
         }
     }
 }

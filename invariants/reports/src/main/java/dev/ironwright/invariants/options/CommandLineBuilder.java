@@ -15,86 +15,87 @@ public final class CommandLineBuilder {
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w./:=,@%+-]+");
 
     /// Control characters, line separators and format characters.
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cf}]");
+    private static final Pattern INVISIBLE_CHARACTER =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cf}]");
 
-    private final String command;
+    private final String subcommand;
     private final List<String> arguments = new ArrayList<>();
 
-    /// @param command such as `check`
-    public CommandLineBuilder(String command) {
-        this.command = command;
+    /// @param subcommand such as `check`
+    public CommandLineBuilder(String subcommand) {
+        this.subcommand = subcommand;
     }
 
-    public CommandLineBuilder parameter(String value) {
+    public CommandLineBuilder addArgument(String value) {
         arguments.add(value);
         return this;
     }
 
     /// Adds an option if it has a value.
-    public CommandLineBuilder option(String name, Optional<?> value) {
-        value.ifPresent(presentValue -> parameter(name).parameter(presentValue.toString()));
+    public CommandLineBuilder addOption(String name, Optional<?> value) {
+        value.ifPresent(presentValue -> addArgument(name).addArgument(presentValue.toString()));
         return this;
     }
 
     /// Adds the `--class-path` option, unless there are no entries.
-    public CommandLineBuilder classPath(List<Path> entries) {
-        var joined =
+    public CommandLineBuilder addClassPath(List<Path> entries) {
+        var joinedClassPath =
                 entries.stream()
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
-        return entries.isEmpty() ? this : parameter("--class-path").parameter(joined);
+        return entries.isEmpty() ? this : addArgument("--class-path").addArgument(joinedClassPath);
     }
 
     /// Adds options. An empty value stands for an option that takes none.
-    public CommandLineBuilder options(Map<String, String> options) {
+    public CommandLineBuilder addOptions(Map<String, String> options) {
         options.forEach((name, value) ->
-                parameter(name).arguments.addAll(value.isEmpty() ? List.of() : List.of(value)));
+                addArgument(name).arguments.addAll(value.isEmpty() ? List.of() : List.of(value)));
         return this;
     }
 
     /// Adds a `--set` option for each bound.
-    public CommandLineBuilder settings(Map<String, String> settings) {
-        settings.forEach((name, value) -> parameter("--set").parameter(name + "=" + value));
+    public CommandLineBuilder addBoundSettings(Map<String, String> settings) {
+        settings.forEach((name, value) -> addArgument("--set").addArgument(name + "=" + value));
         return this;
     }
 
     /// Adds an option once for each value.
-    public CommandLineBuilder all(String name, List<String> values) {
-        values.forEach(value -> parameter(name).parameter(value));
+    public CommandLineBuilder addRepeatedOption(String name, List<String> values) {
+        values.forEach(value -> addArgument(name).addArgument(value));
         return this;
     }
 
     /// Returns the arguments after the command, without quoting.
-    public List<String> words() {
+    public List<String> arguments() {
         return List.copyOf(arguments);
     }
 
     @Override
     public String toString() {
-        return startingWith(Program.COMMAND);
+        return formatWithProgramName(ProgramName.COMMAND);
     }
 
     /// Returns the command line with the given name for the program.
-    public String startingWith(String program) {
+    public String formatWithProgramName(String programName) {
         return arguments.stream()
-                .map(CommandLineBuilder::quoted)
-                .collect(Collectors.joining(" ", program + " " + command + " ", ""));
+                .map(CommandLineBuilder::shellQuoted)
+                .collect(Collectors.joining(" ", programName + " " + subcommand + " ", ""));
     }
 
-    private static String quoted(String argument) {
+    private static String shellQuoted(String argument) {
         if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
             return argument;
         }
-        return INVISIBLE.matcher(argument).find()
-                ? "$'" + escaped(argument) + "'"
+        return INVISIBLE_CHARACTER.matcher(argument).find()
+                ? "$'" + shellEscaped(argument) + "'"
                 : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /// Escapes a word for the shell's `$'…'` quoting, so that the command stays on one line.
-    private static String escaped(String argument) {
-        var backslashed = argument.replace("\\", "\\\\").replace("'", "\\'");
-        return INVISIBLE
-                .matcher(backslashed)
+    private static String shellEscaped(String argument) {
+        var backslashEscaped = argument.replace("\\", "\\\\").replace("'", "\\'");
+        return INVISIBLE_CHARACTER
+                .matcher(backslashEscaped)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
 }

@@ -7,41 +7,46 @@ public final class OptionException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
-    private final String option;
+    private final String optionName;
     private final String reason;
-    private final Optional<String> advice;
+    private final Optional<String> remedy;
 
-    private OptionException(String option, String reason, String message, Optional<String> advice) {
+    private OptionException(
+            String optionName, String reason, String message, Optional<String> remedy) {
         super(message);
-        this.option = option;
+        this.optionName = optionName;
         this.reason = reason;
-        this.advice = advice;
+        this.remedy = remedy;
     }
 
     /// Creates the exception for an invalid value.
     ///
-    /// @param expected a description of the valid values
-    public static OptionException noSuchValue(String option, String value, String expected) {
-        return noSuchValue(option, value, expected, expected);
+    /// @param validValuesText a description of the valid values
+    public static OptionException invalidValue(
+            String optionName, String value, String validValuesText) {
+        return invalidValue(optionName, value, validValuesText, validValuesText);
     }
 
-    static OptionException noSuchValue(
-            String option, String value, String expected, String reason) {
-        var message = "invalid value for %s: %s; expected %s".formatted(option, value, expected);
-        return new OptionException(option, reason, message, Optional.empty());
+    static OptionException invalidValue(
+            String optionName, String value, String validValuesText, String reason) {
+        var message =
+                "invalid value for %s: %s; expected %s"
+                        .formatted(optionName, value, validValuesText);
+        return new OptionException(optionName, reason, message, Optional.empty());
     }
 
     /// Creates the exception for an option that conflicts with another.
     ///
     /// @param reason why, in a few words
-    /// @param advice which option to remove
-    static OptionException conflict(String option, String reason, String message, String advice) {
-        return new OptionException(option, reason, message, Optional.of(advice));
+    /// @param remedy which option to remove
+    static OptionException conflictingOption(
+            String optionName, String reason, String message, String remedy) {
+        return new OptionException(optionName, reason, message, Optional.of(remedy));
     }
 
     /// The option, such as `--max-time`.
-    public String option() {
-        return option;
+    public String optionName() {
+        return optionName;
     }
 
     /// Returns the valid values or the conflict in a few words, for display next to the
@@ -51,7 +56,7 @@ public final class OptionException extends IllegalArgumentException {
     }
 
     /// Returns the remedy, if any.
-    public Optional<String> advice() {
-        return advice;
+    public Optional<String> remedy() {
+        return remedy;
     }
 }

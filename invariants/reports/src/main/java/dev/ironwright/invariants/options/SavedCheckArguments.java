@@ -8,36 +8,38 @@ import java.util.Map;
 /// The arguments of the `check` command that created a checkpoint, stored so that `resume` can
 /// reuse them.
 ///
-/// @param words the model, followed by the options and their values
-public record SavedCheckArguments(List<String> words) {
+/// @param arguments the model, followed by the options and their values
+public record SavedCheckArguments(List<String> arguments) {
 
     /// Adds the unit to a `--max-time` value that an earlier version saved without one.
     public SavedCheckArguments {
-        var normalized = new ArrayList<>(words);
-        for (int i = 1; i < normalized.size(); i++) {
-            if (normalized.get(i - 1).equals("--max-time") && normalized.get(i).matches("\\d+")) {
-                normalized.set(i, normalized.get(i) + "s");
+        var normalizedArguments = new ArrayList<>(arguments);
+        for (int i = 1; i < normalizedArguments.size(); i++) {
+            if (normalizedArguments.get(i - 1).equals("--max-time")
+                    && normalizedArguments.get(i).matches("\\d+")) {
+                normalizedArguments.set(i, normalizedArguments.get(i) + "s");
             }
         }
-        words = List.copyOf(normalized);
+        arguments = List.copyOf(normalizedArguments);
     }
 
     /// Returns whether both have the same model and options, in any order.
-    public boolean matches(SavedCheckArguments other) {
-        return words.getFirst().equals(other.words.getFirst()) && options().equals(other.options());
+    public boolean matches(SavedCheckArguments otherArguments) {
+        return arguments.getFirst().equals(otherArguments.arguments.getFirst())
+                && valuesByOption().equals(otherArguments.valuesByOption());
     }
 
-    private Map<String, List<String>> options() {
-        var options = new HashMap<String, List<String>>();
-        var values = new ArrayList<String>();
-        for (var argument : words.subList(1, words.size())) {
+    private Map<String, List<String>> valuesByOption() {
+        var valuesByOption = new HashMap<String, List<String>>();
+        var optionValues = new ArrayList<String>();
+        for (var argument : arguments.subList(1, arguments.size())) {
             if (argument.startsWith("--")) {
-                values = new ArrayList<>(options.getOrDefault(argument, List.of()));
-                options.put(argument, values);
+                optionValues = new ArrayList<>(valuesByOption.getOrDefault(argument, List.of()));
+                valuesByOption.put(argument, optionValues);
             } else {
-                values.add(argument);
+                optionValues.add(argument);
             }
         }
-        return options;
+        return valuesByOption;
     }
 }

@@ -28,8 +28,8 @@ public enum ClaimKind {
     }
 
     /// The kind of the claim with this name.
-    public static ClaimKind of(Model model, String claim) {
-        return model.claim(claim).map(ClaimKind::of).orElse(INVARIANT);
+    public static ClaimKind of(Model model, String claimName) {
+        return model.claim(claimName).map(ClaimKind::of).orElse(INVARIANT);
     }
 
     /// The kind of a claim.
@@ -56,12 +56,12 @@ public enum ClaimKind {
     }
 
     /// Returns the display name.
-    public String word() {
+    public String displayName() {
         return displayName;
     }
 
     /// Returns whether such a claim is vacuous if a search never evaluates it.
-    public boolean mustBeAsked() {
+    public boolean isVacuousIfUnevaluated() {
         return switch (this) {
             case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL -> true;
             case CONSTRAINT, FINAL, TEMPORAL, CHAIN -> false;
@@ -69,12 +69,12 @@ public enum ClaimKind {
     }
 
     /// Returns whether this is a liveness claim.
-    public boolean ofBehaviours() {
+    public boolean isLiveness() {
         return this == TEMPORAL || this == CHAIN;
     }
 
     /// Returns whether such a claim can be omitted without changing the model's behaviour.
-    public boolean mayBeLeftOut() {
+    public boolean canBeOmitted() {
         return this != CONSTRAINT && this != FINAL;
     }
 }

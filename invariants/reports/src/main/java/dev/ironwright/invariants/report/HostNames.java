@@ -16,40 +16,46 @@ public final class HostNames {
     private HostNames() {}
 
     /// A range of hosts with the same role and consecutive indices.
-    private record HostRange(String role, int first, int last) {
+    private record HostRange(String role, int firstIndex, int lastIndex) {
 
         static HostRange of(String name) {
-            var match = ROLE_AND_INDEX.matcher(name);
-            if (!match.matches()) {
+            var matcher = ROLE_AND_INDEX.matcher(name);
+            if (!matcher.matches()) {
                 return new HostRange(name, NO_INDEX, NO_INDEX);
             }
-            var index = Integer.parseInt(match.group(2));
-            return new HostRange(match.group(1), index, index);
+            var index = Integer.parseInt(matcher.group(2));
+            return new HostRange(matcher.group(1), index, index);
         }
 
-        boolean isFollowedBy(HostRange next) {
-            return first != NO_INDEX && role.equals(next.role) && last + 1 == next.first;
+        boolean isFollowedBy(HostRange nextRange) {
+            return firstIndex != NO_INDEX
+                    && role.equals(nextRange.role)
+                    && lastIndex + 1 == nextRange.firstIndex;
         }
 
         String text() {
-            return switch (last - first) {
-                case 0 -> first == NO_INDEX ? role : role + first;
-                case 1 -> role + first + ", " + role + last;
-                default -> role + first + "…" + last;
+            return switch (lastIndex - firstIndex) {
+                case 0 -> firstIndex == NO_INDEX ? role : role + firstIndex;
+                case 1 -> role + firstIndex + ", " + role + lastIndex;
+                default -> role + firstIndex + "…" + lastIndex;
             };
         }
     }
 
     /// Joins the names in order, abbreviating ranges of three or more.
-    public static String brief(Collection<String> names) {
+    public static String abbreviate(Collection<String> names) {
         var ranges = new ArrayList<HostRange>();
         for (var name : names) {
-            var next = HostRange.of(name);
-            if (!ranges.isEmpty() && ranges.getLast().isFollowedBy(next)) {
-                var previous = ranges.removeLast();
-                ranges.add(new HostRange(previous.role(), previous.first(), next.last()));
+            var nextRange = HostRange.of(name);
+            if (!ranges.isEmpty() && ranges.getLast().isFollowedBy(nextRange)) {
+                var previousRange = ranges.removeLast();
+                ranges.add(
+                        new HostRange(
+                                previousRange.role(),
+                                previousRange.firstIndex(),
+                                nextRange.lastIndex()));
             } else {
-                ranges.add(next);
+                ranges.add(nextRange);
             }
         }
         return ranges.stream().map(HostRange::text).collect(joining(", "));

@@ -12,13 +12,13 @@ public final class Inboxes {
 
     /// Returns true if the action reads an inbox that includes this message.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public static boolean reads(Instance instance, Action<?> action, Message message) {
-        return action instanceof ReadInbox inbox
+    public static boolean actionReadsMessage(Instance instance, Action<?> action, Message message) {
+        return action instanceof ReadInbox inboxReader
                 && instance.model()
                         .action(action.getClass().getSimpleName())
                         .flatMap(ActionType::message)
-                        .filter(type -> type.isInstance(message))
+                        .filter(messageType -> messageType.isInstance(message))
                         .isPresent()
-                && inbox.reads(message);
+                && inboxReader.reads(message);
     }
 }

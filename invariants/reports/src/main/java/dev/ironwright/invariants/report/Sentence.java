@@ -2,24 +2,24 @@ package dev.ironwright.invariants.report;
 
 /// A verdict or warning whose opening words are coloured by severity.
 ///
-/// @param lead the opening words with their separator, such as `Violated: `
+/// @param openingWords the opening words with their separator, such as `Violated: `
 /// @param text the rest of the message
-public record Sentence(Severity mood, String lead, String text) {
+public record Sentence(Severity severity, String openingWords, String text) {
 
-    public static Sentence good(String lead, String text) {
-        return new Sentence(Severity.GOOD, lead, text);
+    public static Sentence good(String openingWords, String text) {
+        return new Sentence(Severity.GOOD, openingWords, text);
     }
 
-    public static Sentence careful(String lead, String text) {
-        return new Sentence(Severity.CAUTION, lead, text);
+    public static Sentence caution(String openingWords, String text) {
+        return new Sentence(Severity.CAUTION, openingWords, text);
     }
 
-    public static Sentence bad(String lead, String text) {
-        return new Sentence(Severity.BAD, lead, text);
+    public static Sentence bad(String openingWords, String text) {
+        return new Sentence(Severity.BAD, openingWords, text);
     }
 
     @Override
     public String toString() {
-        return lead + text;
+        return openingWords + text;
     }
 }

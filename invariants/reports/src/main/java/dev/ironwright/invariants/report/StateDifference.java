@@ -9,56 +9,58 @@ import java.util.Map;
 public sealed interface StateDifference {
 
     /// Returns the location of the value, such as `host1.held` or `server0.prepares[client2]`.
-    String path();
+    String valuePath();
 
-    record Replaced(String path, Tree before, Tree after) implements StateDifference {}
+    record Replaced(String valuePath, ValueTree oldValue, ValueTree newValue)
+            implements StateDifference {}
 
-    record Added(String path, Tree element) implements StateDifference {}
+    record Added(String valuePath, ValueTree element) implements StateDifference {}
 
-    record Removed(String path, Tree element) implements StateDifference {}
+    record Removed(String valuePath, ValueTree element) implements StateDifference {}
 
     /// Returns all differences between two states.
-    static List<StateDifference> between(Snapshot before, Snapshot after) {
-        var changes = new ArrayList<StateDifference>();
-        ValueDiff.entries(variables(before), variables(after), "%s")
-                .forEach(childDiff -> collectDifferences("", childDiff, changes));
-        ValueDiff.elements(before.packets(), after.packets())
-                .forEach(childDiff -> collectDifferences("network", childDiff, changes));
-        return List.copyOf(changes);
+    static List<StateDifference> between(StateSnapshot stateBefore, StateSnapshot stateAfter) {
+        var differences = new ArrayList<StateDifference>();
+        ValueDiff.diffEntries(variablesByName(stateBefore), variablesByName(stateAfter), "%s")
+                .forEach(childDiff -> collectDifferences("", childDiff, differences));
+        ValueDiff.diffElements(stateBefore.packetsInFlight(), stateAfter.packetsInFlight())
+                .forEach(childDiff -> collectDifferences("network", childDiff, differences));
+        return List.copyOf(differences);
     }
 
     /// Returns all differences between two values.
-    static List<StateDifference> between(String path, Tree before, Tree after) {
-        var changes = new ArrayList<StateDifference>();
-        collectDifferences(path, new ValueDiff("", "", before, after), changes);
-        return List.copyOf(changes);
+    static List<StateDifference> between(String valuePath, ValueTree oldValue, ValueTree newValue) {
+        var differences = new ArrayList<StateDifference>();
+        collectDifferences(valuePath, new ValueDiff("", "", oldValue, newValue), differences);
+        return List.copyOf(differences);
     }
 
-    private static Map<String, Tree> variables(Snapshot state) {
-        var byName = new LinkedHashMap<>(state.hosts());
-        state.shared().ifPresent(it -> byName.put("shared", it));
-        state.ghost().ifPresent(it -> byName.put("ghost", it));
-        state.environment().ifPresent(it -> byName.put("environment", it));
-        return byName;
+    private static Map<String, ValueTree> variablesByName(StateSnapshot state) {
+        var variablesByName = new LinkedHashMap<>(state.statesByHost());
+        state.sharedVariables().ifPresent(it -> variablesByName.put("shared", it));
+        state.ghostVariables().ifPresent(it -> variablesByName.put("ghost", it));
+        state.environment().ifPresent(it -> variablesByName.put("environment", it));
+        return variablesByName;
     }
 
     private static void collectDifferences(
-            String parent, ValueDiff diff, List<StateDifference> changes) {
-        var path = parent + diff.selector();
-        var before = diff.before();
-        if (before == null) {
-            changes.add(new Added(path, diff.value()));
-        } else if (diff.after() == null) {
-            changes.add(new Removed(path, before));
-        } else if (!diff.unchanged()) {
-            var childDiffs = diff.parts();
+            String parentPath, ValueDiff diff, List<StateDifference> differences) {
+        var valuePath = parentPath + diff.pathSuffix();
+        var oldValue = diff.oldValue();
+        if (oldValue == null) {
+            differences.add(new Added(valuePath, diff.newOrOldValue()));
+        } else if (diff.newValue() == null) {
+            differences.add(new Removed(valuePath, oldValue));
+        } else if (!diff.isUnchanged()) {
+            var childDiffs = diff.childDiffs();
             if (childDiffs.isEmpty()
-                    || (diff.hasOwnText() && path.contains("."))
-                    || (diff.content() instanceof Tree.Sequence
+                    || (diff.hasCustomToString() && valuePath.contains("."))
+                    || (diff.unwrappedValue() instanceof ValueTree.Sequence
                             && isResizedUnlikeQueue(childDiffs.getLast()))) {
-                changes.add(new Replaced(path, before, diff.value()));
+                differences.add(new Replaced(valuePath, oldValue, diff.newOrOldValue()));
             } else {
-                childDiffs.forEach(childDiff -> collectDifferences(path, childDiff, changes));
+                childDiffs.forEach(
+                        childDiff -> collectDifferences(valuePath, childDiff, differences));
             }
         }
     }
@@ -66,8 +68,9 @@ public sealed interface StateDifference {
     /// Returns whether a list grew or shrank in a way that a queue would not. A queue only
     /// gains elements at its end or loses them at its front.
     ///
-    /// @param last the difference between the two lists at the last index
-    private static boolean isResizedUnlikeQueue(ValueDiff last) {
-        return !last.selector().isEmpty() && (last.before() == null || last.after() == null);
+    /// @param lastElementDiff the difference between the two lists at the last index
+    private static boolean isResizedUnlikeQueue(ValueDiff lastElementDiff) {
+        return !lastElementDiff.pathSuffix().isEmpty()
+                && (lastElementDiff.oldValue() == null || lastElementDiff.newValue() == null);
     }
 }

@@ -21,145 +21,158 @@ public sealed interface TraceEvent {
 
     /// A step that executes one of the model's actions.
     ///
-    /// @param host the acting host; empty for an action on shared variables only
-    /// @param received the packet that the action received, if any
-    /// @param sent the packets that the action sent, in order
-    record Taken(
-            Optional<String> host,
-            String action,
-            Map<String, Tree> parameters,
-            Optional<Tree> received,
-            List<Tree> sent)
+    /// @param hostName the acting host; empty for an action on shared variables only
+    /// @param receivedPacket the packet that the action received, if any
+    /// @param sentPackets the packets that the action sent, in order
+    record ActionStep(
+            Optional<String> hostName,
+            String actionName,
+            Map<String, ValueTree> parameters,
+            Optional<ValueTree> receivedPacket,
+            List<ValueTree> sentPackets)
             implements TraceEvent {
 
-        public Taken {
-            sent = List.copyOf(sent);
+        public ActionStep {
+            sentPackets = List.copyOf(sentPackets);
         }
     }
 
     /// A step in which the network drops a packet.
     ///
-    /// @param position the packet's index in its channel
-    record Dropped(Tree packet, int position) implements TraceEvent {}
+    /// @param queuePosition the packet's index in its channel
+    record PacketDrop(ValueTree packet, int queuePosition) implements TraceEvent {}
 
     /// A step of the environment, such as a crash, a partition or a clock tick.
     ///
-    /// @param kind the name used in trace files, such as `crash`
-    /// @param about the affected host, packet or host groups, by field name
-    record Happened(String kind, Map<String, Tree> about) implements TraceEvent {
+    /// @param eventKind the name used in trace files, such as `crash`
+    /// @param details the affected host, packet or host groups, by field name
+    record EnvironmentEvent(String eventKind, Map<String, ValueTree> details)
+            implements TraceEvent {
 
-        public Happened {
-            about = ImmutableMap.copyOf(about);
+        public EnvironmentEvent {
+            details = ImmutableMap.copyOf(details);
         }
 
         @Override
-        public String words() {
-            var subject = about.values().stream().map(ValueText::shown).findFirst().orElse("");
-            return switch (kind) {
-                case "crash" -> subject + " crashes";
-                case "restart" -> subject + " restarts";
-                case "tick" -> "the clock of " + subject + " ticks";
-                case "partition" -> "a partition into " + subject;
+        public String describe() {
+            var affectedValue =
+                    details.values().stream().map(ValueText::format).findFirst().orElse("");
+            return switch (eventKind) {
+                case "crash" -> affectedValue + " crashes";
+                case "restart" -> affectedValue + " restarts";
+                case "tick" -> "the clock of " + affectedValue + " ticks";
+                case "partition" -> "a partition into " + affectedValue;
                 case "heal" -> "the partition heals";
-                case "duplicate" -> "the network doubles " + subject;
-                default -> kind + " " + subject;
+                case "duplicate" -> "the network doubles " + affectedValue;
+                default -> eventKind + " " + affectedValue;
             };
         }
     }
 
     /// A step of an imported trace that does not record which action was taken.
-    record Untold() implements TraceEvent {}
+    record UnrecordedStep() implements TraceEvent {}
 
     /// A step of this protocol as an event.
     static TraceEvent of(Step step, Instance instance) {
         return switch (step) {
-            case Step.Taken(var host, var action, var received, var sent) ->
-                    new Taken(
+            case Step.Taken(var host, var action, var receivedPacket, var sentPackets) ->
+                    new ActionStep(
                             Optional.of(host.toString()),
-                            name(action),
-                            parameters(action, instance),
-                            received.map(Trees::of),
-                            sent.stream().map(TraceEvent::packet).collect(toImmutableList()));
+                            actionName(action),
+                            actionArguments(action, instance),
+                            receivedPacket.map(ValueTrees::of),
+                            sentPackets.stream()
+                                    .map(TraceEvent::packetTree)
+                                    .collect(toImmutableList()));
             case Step.Shared(var action) ->
-                    new Taken(
+                    new ActionStep(
                             Optional.empty(),
-                            name(action),
-                            parameters(action, instance),
+                            actionName(action),
+                            actionArguments(action, instance),
                             Optional.empty(),
                             List.of());
-            case Step.Drop(var packet, var position) -> new Dropped(Trees.of(packet), position);
-            case Step.Duplicate(var packet, var position) ->
-                    new Happened(
+            case Step.Drop(var packet, var queuePosition) ->
+                    new PacketDrop(ValueTrees.of(packet), queuePosition);
+            case Step.Duplicate(var packet, var queuePosition) ->
+                    new EnvironmentEvent(
                             "duplicate",
                             ImmutableMap.of(
-                                    "packet", Trees.of(packet), "position", Trees.of(position)));
+                                    "packet",
+                                    ValueTrees.of(packet),
+                                    "position",
+                                    ValueTrees.of(queuePosition)));
             case Step.Crash(var host) -> environmentEvent("crash", "host", host);
             case Step.Restart(var host) -> environmentEvent("restart", "host", host);
             case Step.Tick(var host) -> environmentEvent("tick", "host", host);
-            case Step.Partition(var groups) -> environmentEvent("partition", "groups", groups);
-            case Step.Heal() -> new Happened("heal", Map.of());
+            case Step.Partition(var hostGroups) ->
+                    environmentEvent("partition", "groups", hostGroups);
+            case Step.Heal() -> new EnvironmentEvent("heal", Map.of());
         };
     }
 
-    private static TraceEvent environmentEvent(String kind, String name, Object subject) {
-        return new Happened(kind, Map.of(name, Trees.of(subject)));
+    private static TraceEvent environmentEvent(
+            String eventKind, String fieldName, Object affectedValue) {
+        return new EnvironmentEvent(eventKind, Map.of(fieldName, ValueTrees.of(affectedValue)));
     }
 
-    private static Tree packet(Packet<?> packet) {
-        return Trees.of(packet);
+    private static ValueTree packetTree(Packet<?> packet) {
+        return ValueTrees.of(packet);
     }
 
     /// An action with its parameters, such as `Propose(value=A)`.
-    static String call(Action<?> action, Instance instance) {
-        return ValueText.call(name(action), parameters(action, instance));
+    static String formatActionCall(Action<?> action, Instance instance) {
+        return ValueText.formatAsCall(actionName(action), actionArguments(action, instance));
     }
 
-    private static String name(Action<?> action) {
+    private static String actionName(Action<?> action) {
         return action.getClass().getSimpleName();
     }
 
     /// Returns the action's arguments, omitting the model's bounds.
-    private static Map<String, Tree> parameters(Action<?> action, Instance instance) {
+    private static Map<String, ValueTree> actionArguments(Action<?> action, Instance instance) {
         return action instanceof Record record
                 ? Maps.filterKeys(
-                        Trees.fields(record).fields(),
-                        name -> !isBounds(record, String.valueOf(name), instance))
+                        ValueTrees.fieldsOf(record).fields(),
+                        name -> !isBoundsComponent(record, String.valueOf(name), instance))
                 : Map.of();
     }
 
-    private static boolean isBounds(Record action, String component, Instance instance) {
+    private static boolean isBoundsComponent(
+            Record action, String componentName, Instance instance) {
         return Records.components(action.getClass()).stream()
-                .filter(each -> each.getName().equals(component))
-                .anyMatch(each -> BoundsType.isPart(instance.bounds().getClass(), each.getType()));
+                .filter(recordComponent -> recordComponent.getName().equals(componentName))
+                .anyMatch(recordComponent ->
+                        BoundsType.isPart(instance.bounds().getClass(), recordComponent.getType()));
     }
 
-    /// Like [#words], followed by the packets that the step received and sent.
-    default String withPackets() {
-        var text = new StringBuilder(words());
-        if (this instanceof Taken actionEvent) {
+    /// Like [#describe], followed by the packets that the step received and sent.
+    default String describeWithPackets() {
+        var text = new StringBuilder(describe());
+        if (this instanceof ActionStep actionEvent) {
             actionEvent
-                    .received()
-                    .flatMap(Envelope::of)
+                    .receivedPacket()
+                    .flatMap(PacketEnvelope::of)
                     .ifPresent(it ->
                             text.append(
                                     "  received %s from %s"
                                             .formatted(
-                                                    ValueText.shown(it.message()), it.source())));
-            Envelope.letters(actionEvent.sent())
-                    .forEach(it -> text.append("  sent ").append(it.sent()));
+                                                    ValueText.format(it.message()), it.source())));
+            PacketEnvelope.groupBySourceAndMessage(actionEvent.sentPackets())
+                    .forEach(it -> text.append("  sent ").append(it.describeWithoutSource()));
         }
         return text.toString();
     }
 
     /// Describes the step in one line, such as `host1 Accept` or `the network drops a→b Ack`.
-    default String words() {
+    default String describe() {
         return switch (this) {
-            case Taken(var host, var action, var parameters, var _, var _) ->
-                    host.map(name -> name + " ").orElse("") + ValueText.call(action, parameters);
-            case Dropped(var packet, var _) -> "the network drops " + ValueText.shown(packet);
-            case Happened _ ->
+            case ActionStep(var host, var action, var parameters, var _, var _) ->
+                    host.map(name -> name + " ").orElse("")
+                            + ValueText.formatAsCall(action, parameters);
+            case PacketDrop(var packet, var _) -> "the network drops " + ValueText.format(packet);
+            case EnvironmentEvent _ ->
                     throw new IllegalStateException("Event.Happened must override words()");
-            case Untold() -> "a step";
+            case UnrecordedStep() -> "a step";
         };
     }
 }

@@ -6,49 +6,49 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A trace whose values are [Tree]s, so that it can be stored and displayed without the model's
-/// classes.
+/// A trace whose values are [ValueTree]s, so that it can be stored and displayed without the
+/// model's classes.
 ///
-/// @param later each step with its resulting state
-public record TraceTree(Snapshot initial, List<Moment> later) {
+/// @param steps each step with its resulting state
+public record TraceTree(StateSnapshot initialState, List<TraceStep> steps) {
 
     /// One step of a trace and its resulting state.
-    public record Moment(TraceEvent event, Snapshot after) {}
+    public record TraceStep(TraceEvent event, StateSnapshot stateAfter) {}
 
     public TraceTree {
-        later = List.copyOf(later);
+        steps = List.copyOf(steps);
     }
 
     public static TraceTree of(Trace trace, Instance instance) {
         var network = instance.setup().network();
-        var later = new ArrayList<Moment>();
+        var steps = new ArrayList<TraceStep>();
         for (var transition : trace.transitions()) {
-            later.add(
-                    new Moment(
+            steps.add(
+                    new TraceStep(
                             TraceEvent.of(transition.step(), instance),
-                            Snapshot.of(transition.after(), network)));
+                            StateSnapshot.of(transition.after(), network)));
         }
-        return new TraceTree(Snapshot.of(trace.initial(), network), later);
+        return new TraceTree(StateSnapshot.of(trace.initial(), network), steps);
     }
 
     /// Returns the number under which the state with this index is displayed. States are
     /// numbered from 1, as in `--from` and `--picture`, and a step has the number of the state
     /// it leads to.
-    public static int number(int index) {
-        return index + 1;
+    public static int displayNumber(int stateIndex) {
+        return stateIndex + 1;
     }
 
     /// The number of states.
-    public int length() {
-        return later.size() + 1;
+    public int stateCount() {
+        return steps.size() + 1;
     }
 
     /// Returns the state before the step with this zero-based index.
-    public Snapshot before(int index) {
-        return index == 0 ? initial : later.get(index - 1).after();
+    public StateSnapshot stateBeforeStep(int stepIndex) {
+        return stepIndex == 0 ? initialState : steps.get(stepIndex - 1).stateAfter();
     }
 
-    public Snapshot last() {
-        return before(later.size());
+    public StateSnapshot lastState() {
+        return stateBeforeStep(steps.size());
     }
 }

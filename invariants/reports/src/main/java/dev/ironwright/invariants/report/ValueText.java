@@ -20,85 +20,94 @@ public final class ValueText {
 
     /// Formats a value. A host is shown with its state.
     public static String of(@Nullable Object value) {
-        return value instanceof At<?>(var id, var state)
-                ? id + " " + of(state)
-                : text(Trees.of(value));
+        return value instanceof At<?>(var hostId, var state)
+                ? hostId + " " + of(state)
+                : formatTree(ValueTrees.of(value));
     }
 
     /// A message or an operation as in a call: `Promise(ballot=2)`, and `Ack` without parameters.
-    public static String call(Object value) {
-        return value instanceof Record record && Trees.isPlain(record)
-                ? call(record.getClass().getSimpleName(), Trees.fields(record).fields())
+    public static String formatAsCall(Object value) {
+        return value instanceof Record record && ValueTrees.hasDefaultToString(record)
+                ? formatAsCall(
+                        record.getClass().getSimpleName(), ValueTrees.fieldsOf(record).fields())
                 : of(value);
     }
 
     /// Formats a tree: `{1, 2}`, `(x=1, y=2)` or `host0→host1 Transfer[epoch=2]`.
-    public static String shown(Tree tree) {
-        return text(tree);
+    public static String format(ValueTree tree) {
+        return formatTree(tree);
     }
 
     /// The fields of a record without its name, such as `held=true epoch=1`.
-    public static String loosely(Tree tree) {
-        return tree instanceof Tree.Fields(var fields, var _) && !fields.isEmpty()
-                ? fields.entrySet().stream().map(ValueText::field).collect(joining("  "))
-                : text(tree);
+    public static String formatFieldsOnly(ValueTree tree) {
+        return tree instanceof ValueTree.RecordFields(var fields, var _) && !fields.isEmpty()
+                ? fields.entrySet().stream().map(ValueText::formatField).collect(joining("  "))
+                : formatTree(tree);
     }
 
     /// A name and its parameters as in a call: `Propose(value=A)`, and `Grant` without parameters.
-    public static String call(String name, Map<String, Tree> parameters) {
+    public static String formatAsCall(String name, Map<String, ValueTree> parameters) {
         return parameters.isEmpty()
                 ? name
                 : parameters.entrySet().stream()
-                        .map(ValueText::field)
+                        .map(ValueText::formatField)
                         .collect(joining(", ", name + "(", ")"));
     }
 
-    private static String text(Tree tree) {
+    private static String formatTree(ValueTree tree) {
         return switch (tree) {
-            case Tree.Flag(var value) -> String.valueOf(value);
-            case Tree.Whole(var value) -> value.toString();
-            case Tree.Text(var value) -> value.isEmpty() ? "\"\"" : oneLine(value);
-            case Tree.Fields fields -> record(fields, "(", ")");
-            case Tree.Variant(var tag, var value) when tag.equals("Some") -> text(value);
-            case Tree.Variant(var tag, Tree.Tuple(var payload)) when payload.isEmpty() -> tag;
-            case Tree.Variant(var tag, Tree.Fields fields) when fields.fields().isEmpty() ->
-                    fields.words().map(ValueText::oneLine).orElse(tag);
-            case Tree.Variant(var tag, Tree.Fields fields) -> record(fields, tag + "[", "]");
-            case Tree.Variant(var tag, var value) -> tag + "(" + text(value) + ")";
-            case Tree.Sequence(var elements) -> joined("[", elements, "]");
-            case Tree.Tuple(var elements) -> joined("(", elements, ")");
-            case Tree.Group(var elements) -> joined("{", elements, "}");
-            case Tree.Table(var entries) ->
+            case ValueTree.BooleanValue(var value) -> String.valueOf(value);
+            case ValueTree.WholeNumber(var value) -> value.toString();
+            case ValueTree.Text(var value) -> value.isEmpty() ? "\"\"" : toSingleLine(value);
+            case ValueTree.RecordFields fields -> formatRecord(fields, "(", ")");
+            case ValueTree.Variant(var tag, var value) when tag.equals("Some") -> formatTree(value);
+            case ValueTree.Variant(var tag, ValueTree.Tuple(var payload)) when payload.isEmpty() ->
+                    tag;
+            case ValueTree.Variant(var tag, ValueTree.RecordFields fields)
+                    when fields.fields().isEmpty() ->
+                    fields.customText().map(ValueText::toSingleLine).orElse(tag);
+            case ValueTree.Variant(var tag, ValueTree.RecordFields fields) ->
+                    formatRecord(fields, tag + "[", "]");
+            case ValueTree.Variant(var tag, var value) -> tag + "(" + formatTree(value) + ")";
+            case ValueTree.Sequence(var elements) -> joinElements("[", elements, "]");
+            case ValueTree.Tuple(var elements) -> joinElements("(", elements, ")");
+            case ValueTree.ElementSet(var elements) -> joinElements("{", elements, "}");
+            case ValueTree.SortedMapValue(var entries) ->
                     entries.stream()
-                            .map(entry -> text(entry.key()) + ": " + text(entry.value()))
+                            .map(entry ->
+                                    formatTree(entry.key()) + ": " + formatTree(entry.value()))
                             .collect(joining(", ", "{", "}"));
-            case Tree.Opaque(var value) -> oneLine(value);
+            case ValueTree.Opaque(var value) -> toSingleLine(value);
         };
     }
 
-    private static String record(Tree.Fields record, String open, String close) {
-        return record.words()
-                .map(ValueText::oneLine)
-                .or(() -> Envelope.of(record).map(ValueText::packet))
+    private static String formatRecord(
+            ValueTree.RecordFields record, String openingBracket, String closingBracket) {
+        return record.customText()
+                .map(ValueText::toSingleLine)
+                .or(() -> PacketEnvelope.of(record).map(ValueText::formatPacket))
                 .orElseGet(() ->
                         record.fields().entrySet().stream()
-                                .map(ValueText::field)
-                                .collect(joining(", ", open, close)));
+                                .map(ValueText::formatField)
+                                .collect(joining(", ", openingBracket, closingBracket)));
     }
 
-    private static String packet(Envelope packet) {
-        return packet.source() + "→" + packet.destination() + " " + text(packet.message());
+    private static String formatPacket(PacketEnvelope packet) {
+        return packet.source() + "→" + packet.destination() + " " + formatTree(packet.message());
     }
 
-    private static String field(Map.Entry<String, Tree> field) {
-        return field.getKey() + "=" + text(field.getValue());
+    private static String formatField(Map.Entry<String, ValueTree> field) {
+        return field.getKey() + "=" + formatTree(field.getValue());
     }
 
-    private static String joined(String open, Collection<Tree> elements, String close) {
-        return elements.stream().map(ValueText::text).collect(joining(", ", open, close));
+    private static String joinElements(
+            String openingBracket, Collection<ValueTree> elements, String closingBracket) {
+        return elements.stream()
+                .map(ValueText::formatTree)
+                .collect(joining(", ", openingBracket, closingBracket));
     }
 
-    private static String oneLine(String text) {
+    private static String toSingleLine(String text) {
         return text.replaceAll("\\R", "⏎").replaceAll("[\\p{Cc}\\p{Cs}" + BIDI_CONTROLS + "]", "�");
     }
 }

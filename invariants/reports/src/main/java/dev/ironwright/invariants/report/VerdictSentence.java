@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Lasso;
@@ -8,24 +8,25 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.options.Program;
+import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Claim;
 
 import java.util.Optional;
 
 /// Describes the verdict of a check, for the terminal, the window, JUnit and CI reports.
 ///
-/// @param continued whether the search started at the end of a given trace
-public record VerdictSentence(Report report, boolean continued) {
+/// @param startsFromTrace whether the search started at the end of a given trace
+public record VerdictSentence(Report report, boolean startsFromTrace) {
 
     public VerdictSentence(Report report) {
         this(report, false);
     }
 
     /// Returns the headline followed by its qualifications.
-    public Sentence all() {
+    public Sentence fullSentence() {
         var headline = headline();
-        return new Sentence(headline.mood(), headline.lead(), headline.text() + qualifications());
+        return new Sentence(
+                headline.severity(), headline.openingWords(), headline.text() + qualifications());
     }
 
     /// Returns the verdict in one sentence.
@@ -34,18 +35,18 @@ public record VerdictSentence(Report report, boolean continued) {
             case Verdict.Holds() ->
                     Sentence.good(
                             "Holds: ",
-                            "all " + describeStateCount() + " " + describeSatisfied() + ".");
+                            "all " + describeStateCount() + " " + describeSatisfiedClaims() + ".");
             case Verdict.HoldsWithin holdsWithin ->
-                    Sentence.careful(
+                    Sentence.caution(
                             "No violation ",
                             describeCoverage(holdsWithin)
                                     + "; "
-                                    + describeStop(holdsWithin.limit())
+                                    + describeStopReason(holdsWithin.limit())
                                     + ".");
-            case Verdict.Violated violated ->
+            case Verdict.Violated violation ->
                     Sentence.bad(
                             "Violated: ",
-                            describeViolation(violated)
+                            describeViolation(violation)
                                     + Edge.beyond(report.remarks().edge().beyond())
                                     + ".");
             case Verdict.NotLive(var _, var claimInstance, var lasso) ->
@@ -55,25 +56,25 @@ public record VerdictSentence(Report report, boolean continued) {
                                     + " is violated by a behaviour that "
                                     + describeCycle(lasso)
                                     + ".");
-            case Verdict.BrokenLink(var _, var claimInstance, var link, var reason, var _) ->
+            case Verdict.BrokenLink(var _, var claimInstance, var linkName, var reason, var _) ->
                     Sentence.bad(
                             "Broken chain: ",
                             "%s fails at link “%s”: %s."
-                                    .formatted(claimText(claimInstance), link, reason));
+                                    .formatted(claimText(claimInstance), linkName, reason));
             case Verdict.Deadlock(var trace) ->
                     Sentence.bad(
                             "Deadlock: ",
-                            describePosition(trace)
+                            describeTracePosition(trace)
                                     + " no action is enabled, and the state is not declared"
                                     + " Final.");
-            case Verdict.Unreached(var goals) ->
+            case Verdict.Unreached(var unreachedGoals) ->
                     new Sentence(
-                            continued ? Severity.CAUTION : Severity.BAD,
+                            startsFromTrace ? Severity.CAUTION : Severity.BAD,
                             "Not reached: ",
                             "%s %s true in none of the %s."
                                     .formatted(
-                                            Words.list(goals),
-                                            goals.size() == 1 ? "is" : "are",
+                                            TextFormat.joinWithAnd(unreachedGoals),
+                                            unreachedGoals.size() == 1 ? "is" : "are",
                                             describeStateCount()));
             case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
@@ -83,34 +84,36 @@ public record VerdictSentence(Report report, boolean continued) {
     public String qualifications() {
         return switch (report.verdict()) {
             case Verdict.Holds _, Verdict.Unreached _ ->
-                    (continued ? " Other states and liveness claims were not checked." : "")
+                    (startsFromTrace ? " Other states and liveness claims were not checked." : "")
                             + pruningNote();
-            case Verdict.HoldsWithin(var limit, var _, var goals) ->
+            case Verdict.HoldsWithin(var limit, var _, var unreachedGoals) ->
                     " This is not a proof."
                             + remedy(limit)
-                            + (goals.isEmpty()
+                            + (unreachedGoals.isEmpty()
                                     ? ""
-                                    : " Goals not reached so far: " + Words.list(goals) + ".")
+                                    : " Goals not reached so far: "
+                                            + TextFormat.joinWithAnd(unreachedGoals)
+                                            + ".")
                             + pruningNote();
-            case Verdict.NotLive _, Verdict.BrokenLink _ -> bounds().assumptions();
-            case Verdict.Deadlock _ -> faultNote() + bounds().afterSearch();
+            case Verdict.NotLive _, Verdict.BrokenLink _ -> searchBounds().describeAssumptions();
+            case Verdict.Deadlock _ -> faultNote() + searchBounds().describeWithoutConstraints();
             case Verdict.Violated _, Verdict.Failed _ -> "";
         };
     }
 
     /// Describes a result that `--keep-going` found after the first violation.
-    public Sentence further() {
+    public Sentence describeFurtherResult() {
         return report.verdict() instanceof Verdict.HoldsWithin(var limit, var _, var _)
-                ? Sentence.careful(
+                ? Sentence.caution(
                         "Incomplete search: ",
-                        describeStop(limit)
+                        describeStopReason(limit)
                                 + ", so other claims may also be violated."
                                 + remedy(limit))
-                : all();
+                : fullSentence();
     }
 
     /// Confirms that a complete `--keep-going` search found no other violation.
-    public Optional<Sentence> rest() {
+    public Optional<Sentence> noOtherViolationNote() {
         if (!report.plan().keepsGoing()
                 || report.verdict().counterexample().isEmpty()
                 || !report.exploredAll()) {
@@ -129,7 +132,7 @@ public record VerdictSentence(Report report, boolean continued) {
     }
 
     /// Returns a clause that explains why a limit left a claim undecided.
-    public static String cause(Verdict.Limit limit) {
+    public static String describeLimitCause(Verdict.Limit limit) {
         return switch (limit) {
             case DEPTH -> "the search reached its depth limit";
             case STATES -> "the search reached its state limit";
@@ -144,44 +147,47 @@ public record VerdictSentence(Report report, boolean continued) {
 
     private String describeViolation(Verdict.Violated verdict) {
         if (verdict.beside().isEmpty()) {
-            return claimText(verdict.tuple()) + " is false " + describePosition(verdict.trace());
+            return claimText(verdict.tuple())
+                    + " is false "
+                    + describeTracePosition(verdict.trace());
         }
-        int last = TraceTree.number(verdict.trace().length() - 1);
+        int lastStepNumber = TraceTree.displayNumber(verdict.trace().length() - 1);
         return "%s is not a refinement: the specification does not allow %s"
                 .formatted(
                         verdict.property(),
                         verdict.beside().get().beginsWrong()
                                 ? "this initial state"
-                                : "step " + last);
+                                : "step " + lastStepNumber);
     }
 
     private String claimText(Claim claimInstance) {
-        return ModelWords.tuple(claimInstance, report.instance());
+        return ModelDescriptions.formatClaimInstance(claimInstance, report.instance());
     }
 
     private static String describeCycle(Lasso lasso) {
-        long steps = lasso.trace().length() - 1L - lasso.loop();
+        long loopStepCount = lasso.trace().length() - 1L - lasso.loop();
         return lasso.stutters()
-                ? "stops " + describePosition(lasso.trace())
-                : "repeats a loop of %s forever".formatted(count(steps, "step"));
+                ? "stops " + describeTracePosition(lasso.trace())
+                : "repeats a loop of %s forever".formatted(formatCount(loopStepCount, "step"));
     }
 
     private String describeStateCount() {
-        var constraints =
+        var constraintNames =
                 report.remarks().edge().leftOut().stream().map(Edge.LeftOut::constraint).toList();
-        return count(report.census().states(), "state")
-                + (continued ? " reachable from the given trace" : "")
+        return formatCount(report.census().states(), "state")
+                + (startsFromTrace ? " reachable from the given trace" : "")
                 + " within the bounds"
-                + ModelWords.constrained(constraints);
+                + ModelDescriptions.constraintsPhrase(constraintNames);
     }
 
     private String pruningNote() {
         var pruningText = report.remarks().edge().words();
-        return (pruningText.isEmpty() ? "" : " " + pruningText) + bounds().afterSearch();
+        return (pruningText.isEmpty() ? "" : " " + pruningText)
+                + searchBounds().describeWithoutConstraints();
     }
 
-    private ModelBounds bounds() {
-        return new ModelBounds(report.instance());
+    private SearchBounds searchBounds() {
+        return new SearchBounds(report.instance());
     }
 
     private String faultNote() {
@@ -194,19 +200,21 @@ public record VerdictSentence(Report report, boolean continued) {
         return allowsFaults ? " A possible fault does not count as progress." : "";
     }
 
-    private String describeSatisfied() {
+    private String describeSatisfiedClaims() {
         var model = report.instance().model();
-        int claims = ModelWords.invariants(model).size();
-        int goals = ModelWords.goals(model).size();
-        if (claims + goals == 0) {
+        int claimCount = ModelDescriptions.safetyAndLivenessNames(model).size();
+        int goalCount = ModelDescriptions.goalNames(model).size();
+        if (claimCount + goalCount == 0) {
             return "were explored"
                     + (report.plan().deadlock() ? " without a deadlock" : "")
                     + "; the model has no claims to check";
         }
-        return (claims == 0 ? "were explored" : "satisfy " + count(claims, "claim"))
-                + (goals == 0
+        return (claimCount == 0 ? "were explored" : "satisfy " + formatCount(claimCount, "claim"))
+                + (goalCount == 0
                         ? ""
-                        : ", and " + count(goals, "goal") + (goals == 1 ? " is met" : " are met"));
+                        : ", and "
+                                + formatCount(goalCount, "goal")
+                                + (goalCount == 1 ? " is met" : " are met"));
     }
 
     private String describeCoverage(Verdict.HoldsWithin holdsWithin) {
@@ -215,31 +223,34 @@ public record VerdictSentence(Report report, boolean continued) {
             return "in the " + describeStateCount();
         }
         if (holdsWithin.depth() > 0) {
-            return "in all behaviours of up to " + count(holdsWithin.depth(), "state");
+            return "in all behaviours of up to " + formatCount(holdsWithin.depth(), "state");
         }
         return report.plan().order() == Order.DEPTH_FIRST
                 ? "in the states explored, but no depth was covered completely"
                 : "so far, but some initial states were not checked";
     }
 
-    private String describeStop(Verdict.Limit limit) {
+    private String describeStopReason(Verdict.Limit limit) {
         var plan = report.plan();
         return switch (limit) {
             case DEPTH -> "stopped at --max-depth " + plan.maxDepth();
             case STATES -> "stopped at --max-states " + plan.maxStates();
-            case TIME -> "stopped after " + Words.duration(plan.maxTime()) + " (--max-time)";
+            case TIME ->
+                    "stopped after " + TextFormat.formatDuration(plan.maxTime()) + " (--max-time)";
             case MEMORY -> "stopped when the memory was full";
             case DISK -> "stopped when the disk was full";
             case CANCELLED -> "stopped on request";
-            case CONSTRAINT -> "liveness is inconclusive, because " + cause(limit);
+            case CONSTRAINT -> "liveness is inconclusive, because " + describeLimitCause(limit);
             case UNSUPPORTED ->
-                    "%s not checked, because %s".formatted(livenessSubject(), cause(limit));
+                    "%s not checked, because %s"
+                            .formatted(livenessSubject(), describeLimitCause(limit));
         };
     }
 
     private String livenessSubject() {
-        var names = ModelWords.temporal(report.instance().model());
-        return Words.list(names) + (names.size() == 1 ? " was" : " were");
+        var livenessClaimNames = ModelDescriptions.livenessNames(report.instance().model());
+        return TextFormat.joinWithAnd(livenessClaimNames)
+                + (livenessClaimNames.size() == 1 ? " was" : " were");
     }
 
     private String remedy(Verdict.Limit limit) {
@@ -248,7 +259,7 @@ public record VerdictSentence(Report report, boolean continued) {
                 storage.checkpoints()
                         .map(it ->
                                 ", then continue with %s resume %s."
-                                        .formatted(Program.COMMAND, it.folder()))
+                                        .formatted(ProgramName.COMMAND, it.folder()))
                         .orElse(
                                 report.census().symbolic().isPresent()
                                         ? "."
@@ -269,7 +280,9 @@ public record VerdictSentence(Report report, boolean continued) {
         };
     }
 
-    private static String describePosition(Trace trace) {
-        return trace.length() == 1 ? "in an initial state" : "after " + Words.steps(trace);
+    private static String describeTracePosition(Trace trace) {
+        return trace.length() == 1
+                ? "in an initial state"
+                : "after " + TextFormat.formatStepCount(trace);
     }
 }

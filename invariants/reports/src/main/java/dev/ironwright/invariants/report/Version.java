@@ -13,16 +13,16 @@ public final class Version {
     private Version() {}
 
     /// Returns the version number, and the commit that it was built from if that is known.
-    public static String text() {
+    public static String describeWithCommit() {
         // The first jar on the class path is the one that the build has made.
-        try (var file = ClassLoader.getSystemResourceAsStream("META-INF/MANIFEST.MF")) {
-            var commit =
-                    file == null
+        try (var manifestStream = ClassLoader.getSystemResourceAsStream("META-INF/MANIFEST.MF")) {
+            var commitId =
+                    manifestStream == null
                             ? null
-                            : new Manifest(file)
+                            : new Manifest(manifestStream)
                                     .getMainAttributes()
                                     .getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-            return commit == null || commit.isEmpty() ? NUMBER : NUMBER + " (" + commit + ")";
+            return commitId == null || commitId.isEmpty() ? NUMBER : NUMBER + " (" + commitId + ")";
         } catch (IOException _) {
             return NUMBER;
         }

@@ -3,9 +3,9 @@ package dev.ironwright.invariants.itf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Tree;
+import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Test;
@@ -27,14 +27,15 @@ class ItfFileTest {
         var text =
                 "half \ud83d, other half \ude00, whole \ud83d\ude00, \u0000\u0007\u0085\u2028\n"
                         + "\"\\";
-        var host = new Tree.Text(text);
-        var nothing = new Tree.Sequence(List.of());
-        var none = Optional.<Tree>empty();
+        var host = new ValueTree.Text(text);
+        var nothing = new ValueTree.Sequence(List.of());
+        var none = Optional.<ValueTree>empty();
         var trace =
                 new TraceTree(
-                        new Snapshot(Map.of("host0", host), nothing, none, none, none), List.of());
+                        new StateSnapshot(Map.of("host0", host), nothing, none, none, none),
+                        List.of());
         var origin =
-                new Origin(
+                new TraceOrigin(
                         "model",
                         Optional.empty(),
                         Map.of("label", text),
@@ -43,12 +44,13 @@ class ItfFileTest {
                         Optional.empty());
         var file =
                 Files.writeString(
-                        folder.resolve("x.itf.json"), ItfFile.text(ItfTrace.json(origin, trace)));
+                        folder.resolve("x.itf.json"),
+                        ItfFile.formatTrace(ItfWriter.traceJson(origin, trace)));
         var written = Files.readString(file);
         assertTrue(
                 written.contains("half \\ud83d, other half \\ude00, whole \ud83d\ude00"), written);
         var read = ItfFile.read(written);
-        assertEquals(trace, read.story());
-        assertEquals(Map.of("label", text), read.settings());
+        assertEquals(trace, read.trace());
+        assertEquals(Map.of("label", text), read.boundSettings());
     }
 }

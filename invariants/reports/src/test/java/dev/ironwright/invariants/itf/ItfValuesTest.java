@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.gson.JsonParser;
 
-import dev.ironwright.invariants.report.Trees;
+import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 
@@ -59,17 +59,18 @@ class ItfValuesTest {
     @ParameterizedTest
     @MethodSource("rows")
     void writesAndReadsEveryKindOfValue(Row row) {
-        var json = ItfValues.json(Trees.of(row.value()));
+        var json = ItfValues.toJson(ValueTrees.of(row.value()));
         assertEquals(row.json().replace('\'', '"'), json.toString());
         assertEquals(
-                Trees.of(row.value()), ItfValues.tree(JsonParser.parseString(json.toString())));
+                ValueTrees.of(row.value()),
+                ItfValues.fromJson(JsonParser.parseString(json.toString())));
     }
 
     @Test
     void equalRecordsThatResembleItfVariantsDecodeToEqualValues() {
-        var json = ItfValues.json(Trees.of(new Parcel("x", 1)));
-        var other = ItfValues.json(Trees.of(new Parcel("x", 1)));
-        assertEquals(ItfValues.tree(json), ItfValues.tree(other));
+        var json = ItfValues.toJson(ValueTrees.of(new Parcel("x", 1)));
+        var other = ItfValues.toJson(ValueTrees.of(new Parcel("x", 1)));
+        assertEquals(ItfValues.fromJson(json), ItfValues.fromJson(other));
     }
 
     @ParameterizedTest
@@ -83,6 +84,6 @@ class ItfValuesTest {
                 "{\"#map\":[[1]]}"
             })
     void rejectsJsonThatIsNotAnItfValue(String json) {
-        assertThrows(ItfException.class, () -> ItfValues.tree(JsonParser.parseString(json)));
+        assertThrows(ItfException.class, () -> ItfValues.fromJson(JsonParser.parseString(json)));
     }
 }

@@ -201,7 +201,7 @@ class TruncationTest {
     }
 
     private static LivenessReport check(Class<?> protocol, Record bounds) {
-        return Liveness.check(
+        return LivenessChecker.check(
                 Model.of(protocol).within(bounds),
                 Plan.DEFAULT.withDeadlock(false).withWorkers(2),
                 new Control(),
@@ -212,7 +212,7 @@ class TruncationTest {
         assertEquals(verdict, found.report().verdict().label());
         assertEquals(
                 verdict.equals("holds-within") ? List.of(bound) : List.of(),
-                found.claims().getFirst().truncations());
+                found.claimResults().getFirst().truncatingBounds());
     }
 
     @Tag("integration")
@@ -251,10 +251,10 @@ class TruncationTest {
     @CsvSource({"true, false, holds, liveness", "false, true, liveness, holds"})
     void crashRecoveryIsAssumedFairOnlyIfModelDeclaresIt(
             boolean restart, boolean healing, String up, String connected) {
-        var claims = check(Weather.class, new Recovery(restart, healing)).claims();
+        var claims = check(Weather.class, new Recovery(restart, healing)).claimResults();
         assertEquals(
                 List.of(up, connected, "undecided", "undecided"),
-                claims.stream().map(claim -> claim.answer().label()).toList());
+                claims.stream().map(claim -> claim.verdict().label()).toList());
     }
 
     @Test
@@ -274,7 +274,7 @@ class TruncationTest {
     }
 
     private static void assertPrints(String expected, LivenessReport found) {
-        var sentence = new VerdictSentence(found.report()).all().toString();
+        var sentence = new VerdictSentence(found.report()).fullSentence().toString();
 
         assertTrue(sentence.contains(expected), sentence);
     }

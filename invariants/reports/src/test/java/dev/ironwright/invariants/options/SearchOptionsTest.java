@@ -17,7 +17,7 @@ class SearchOptionsTest {
 
     @Test
     void emptyOptionsGiveTheDefaultPlan() {
-        assertEquals(Plan.DEFAULT, SearchOptions.of(Map.of()).plan());
+        assertEquals(Plan.DEFAULT, SearchOptions.of(Map.of()).toPlan());
     }
 
     @Test
@@ -34,13 +34,13 @@ class SearchOptionsTest {
         assertEquals(
                 "./ironwright check lock --deadlock off --workers 2 --exact --checkpoint saved",
                 new CommandLineBuilder("check")
-                        .parameter("lock")
-                        .options(options.flags())
+                        .addArgument("lock")
+                        .addOptions(options.nonDefaultOptions())
                         .toString());
-        assertEquals(options.plan(), SearchOptions.of(options.flags()).plan());
+        assertEquals(options.toPlan(), SearchOptions.of(options.nonDefaultOptions()).toPlan());
         assertEquals(
                 List.of("--deadlock", "--workers", "--exact"),
-                options.withoutCheckpoint().flags().keySet().asList());
+                options.withoutCheckpoint().nonDefaultOptions().keySet().asList());
     }
 
     @ParameterizedTest
@@ -55,9 +55,9 @@ class SearchOptionsTest {
     })
     void rejectsConflictingOptions(String option, String other, String value) {
         var options = SearchOptions.of(Map.of(option, "on", other, value));
-        var rejection = assertThrows(OptionException.class, options::plan);
-        assertEquals(option, rejection.option());
-        assertTrue(rejection.advice().orElseThrow().contains(option), rejection.advice()::toString);
+        var rejection = assertThrows(OptionException.class, options::toPlan);
+        assertEquals(option, rejection.optionName());
+        assertTrue(rejection.remedy().orElseThrow().contains(option), rejection.remedy()::toString);
     }
 
     /// Earlier versions of the window saved a time without its unit, and options in another
@@ -65,7 +65,7 @@ class SearchOptionsTest {
     @Test
     void savedArgumentsAreNormalizedAndComparedIgnoringOptionOrder() {
         var old = new SavedCheckArguments(List.of("lock", "--max-time", "60", "--exact"));
-        assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.words());
+        assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.arguments());
         assertTrue(
                 old.matches(
                         new SavedCheckArguments(List.of("lock", "--exact", "--max-time", "60s"))));

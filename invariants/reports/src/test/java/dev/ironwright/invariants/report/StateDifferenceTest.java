@@ -50,36 +50,40 @@ class StateDifferenceTest {
 
     @Test
     void losingOneOfTwoPacketCopiesIsReportedAsRemoval() {
-        var before = List.of(Trees.of(7), Trees.of(7));
-        var network = new Snapshot(Map.of(), bag(before), Optional.empty(), Optional.empty());
+        var before = List.of(ValueTrees.of(7), ValueTrees.of(7));
+        var network = new StateSnapshot(Map.of(), bag(before), Optional.empty(), Optional.empty());
         var after =
-                new Snapshot(
-                        Map.of(), bag(List.of(Trees.of(7))), Optional.empty(), Optional.empty());
+                new StateSnapshot(
+                        Map.of(),
+                        bag(List.of(ValueTrees.of(7))),
+                        Optional.empty(),
+                        Optional.empty());
         assertEquals(
-                List.of(new StateDifference.Removed("network", Trees.of(7))),
+                List.of(new StateDifference.Removed("network", ValueTrees.of(7))),
                 StateDifference.between(network, after));
     }
 
-    private static Tree bag(List<Tree> packets) {
-        return Trees.table(List.of(new Tree.Entry(packets.getFirst(), Trees.of(packets.size()))));
+    private static ValueTree bag(List<ValueTree> packets) {
+        return ValueTrees.mapOf(
+                List.of(new ValueTree.MapEntry(packets.getFirst(), ValueTrees.of(packets.size()))));
     }
 
     private static String changes(Object before, Object after) {
-        return StateDifference.between("v", Trees.of(before), Trees.of(after)).stream()
+        return StateDifference.between("v", ValueTrees.of(before), ValueTrees.of(after)).stream()
                 .map(StateDifferenceTest::words)
                 .collect(joining("; "));
     }
 
     private static String words(StateDifference change) {
-        return change.path()
+        return change.valuePath()
                 + ": "
                 + switch (change) {
                     case StateDifference.Added(var _, var element) ->
-                            "+ " + ValueText.shown(element);
+                            "+ " + ValueText.format(element);
                     case StateDifference.Removed(var _, var element) ->
-                            "- " + ValueText.shown(element);
+                            "- " + ValueText.format(element);
                     case StateDifference.Replaced(var _, var before, var after) ->
-                            ValueText.shown(before) + " → " + ValueText.shown(after);
+                            ValueText.format(before) + " → " + ValueText.format(after);
                 };
     }
 }

@@ -3,7 +3,7 @@ package dev.ironwright.invariants.claims.cache;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheSettings;
 import dev.ironwright.invariants.claims.ObservedParts;
-import dev.ironwright.invariants.claims.refinement.Abstractions;
+import dev.ironwright.invariants.claims.refinement.AbstractionRegistry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,22 +12,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// The objects that all claim caches of one search share.
 public final class CacheContext {
 
-    private final Tables tables;
-    private final Abstractions abstractions;
+    private final Tables transitionTables;
+    private final AbstractionRegistry abstractions;
     private final AtomicInteger keyVersion = new AtomicInteger();
     private @Nullable InstrumentedClaims instrumentedClaims;
 
-    public CacheContext(Tables tables, CacheSettings settings) {
-        this.tables = tables;
-        abstractions = new Abstractions(tables, settings);
+    public CacheContext(Tables transitionTables, CacheSettings settings) {
+        this.transitionTables = transitionTables;
+        abstractions = new AbstractionRegistry(transitionTables, settings);
     }
 
-    public Abstractions abstractions() {
+    public AbstractionRegistry abstractions() {
         return abstractions;
     }
 
-    ObservedParts parts() {
-        return abstractions.parts();
+    ObservedParts observedParts() {
+        return abstractions.observedParts();
     }
 
     CacheSettings settings() {
@@ -35,8 +35,8 @@ public final class CacheContext {
     }
 
     /// Signals that a group has changed its cache key functions.
-    void keysChanged() {
-        assert Thread.holdsLock(tables);
+    void incrementKeyVersion() {
+        assert Thread.holdsLock(transitionTables);
         keyVersion.incrementAndGet();
     }
 
@@ -46,9 +46,9 @@ public final class CacheContext {
     }
 
     InstrumentedClaims instrumentedClaims() {
-        assert Thread.holdsLock(tables);
+        assert Thread.holdsLock(transitionTables);
         if (instrumentedClaims == null) {
-            instrumentedClaims = new InstrumentedClaims(tables);
+            instrumentedClaims = new InstrumentedClaims(transitionTables);
         }
         return instrumentedClaims;
     }

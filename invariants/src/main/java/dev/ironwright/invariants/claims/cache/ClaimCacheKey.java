@@ -11,99 +11,110 @@ import java.util.List;
 /// that have the same key.
 sealed interface ClaimCacheKey {
 
-    /// Returns the key. Only step invariants use `before`.
-    int keyIn(int[] before, int[] state);
+    /// Returns the key. Only step invariants use `stateBefore`.
+    int keyInState(int[] stateBefore, int[] stateVector);
 
     /// Returns true if the change to this slot is guaranteed to leave the key unchanged.
-    boolean ignoresChange(int slot, int[] before, int[] state);
+    boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector);
 
     /// A cache key that depends on the entire value.
-    record ByValue(ObservedPart part) implements ClaimCacheKey {
+    record WholeValueKey(ObservedPart observedPart) implements ClaimCacheKey {
 
         @Override
-        public int keyIn(int[] before, int[] state) {
-            return part.view(before, state);
+        public int keyInState(int[] stateBefore, int[] stateVector) {
+            return observedPart.valueId(stateBefore, stateVector);
         }
 
         @Override
-        public boolean ignoresChange(int slot, int[] before, int[] state) {
-            return part.ignoresChange(slot, before, state);
+        public boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
+            return observedPart.ignoresChange(slot, stateBefore, stateVector);
         }
     }
 
     /// A cache key that depends only on the fields that claims have read so far.
     ///
-    /// @param compared whether claims also compare the values before and after a step for
-    ///   equality
-    record ByFields(
+    /// @param includesEqualityBit whether claims also compare the values before and after a step
+    ///     for equality
+    record ReadFieldsKey(
             List<ObservedPart.SlotRef> slots,
             List<SlotProjection> projections,
-            boolean compared,
-            PairMap pairIds,
-            Tables tables)
+            boolean includesEqualityBit,
+            PairMap idsByPair,
+            Tables transitionTables)
             implements ClaimCacheKey {
 
-        ByFields(
+        ReadFieldsKey(
                 List<ObservedPart.SlotRef> slots,
                 List<SlotProjection> projections,
-                boolean compared,
-                Tables tables) {
-            this(List.copyOf(slots), List.copyOf(projections), compared, new PairMap(), tables);
+                boolean includesEqualityBit,
+                Tables transitionTables) {
+            this(
+                    List.copyOf(slots),
+                    List.copyOf(projections),
+                    includesEqualityBit,
+                    new PairMap(),
+                    transitionTables);
         }
 
         /// Returns true if the key accounts for all of these reads.
-        boolean covers(List<ReadSet> readSets, boolean needsComparison) {
+        boolean coversReads(List<ReadSet> readSets, boolean needsComparison) {
             for (int i = 0; i < readSets.size(); i++) {
-                if (!projections.get(i).read().covers(readSets.get(i))) {
+                if (!projections.get(i).readSet().covers(readSets.get(i))) {
                     return false;
                 }
             }
-            return compared || !needsComparison;
+            return includesEqualityBit || !needsComparison;
         }
 
         @Override
-        public int keyIn(int[] before, int[] state) {
-            int prefixId = projectedId(0, before, state);
+        public int keyInState(int[] stateBefore, int[] stateVector) {
+            int prefixId = projectedId(0, stateBefore, stateVector);
             for (int i = 1; i < projections.size(); i++) {
-                prefixId = internPair(prefixId, projectedId(i, before, state));
+                prefixId = internPair(prefixId, projectedId(i, stateBefore, stateVector));
             }
-            return compared ? 2 * prefixId + (valueChanges(before, state) ? 1 : 0) : prefixId;
+            return includesEqualityBit
+                    ? 2 * prefixId + (hasValueChanged(stateBefore, stateVector) ? 1 : 0)
+                    : prefixId;
         }
 
-        private int projectedId(int i, int[] before, int[] state) {
-            var part = slots.get(i);
-            return projections.get(i).projectionId((part.before() ? before : state)[part.slot()]);
+        private int projectedId(int projectionIndex, int[] stateBefore, int[] stateVector) {
+            var slotRef = slots.get(projectionIndex);
+            return projections
+                    .get(projectionIndex)
+                    .projectionId(
+                            (slotRef.isBeforeStep() ? stateBefore : stateVector)[slotRef.slot()]);
         }
 
-        private boolean valueChanges(int[] before, int[] state) {
+        private boolean hasValueChanged(int[] stateBefore, int[] stateVector) {
             int slot = slots.getFirst().slot();
-            return !projections.getFirst().haveEqualValues(before[slot], state[slot]);
+            return !projections.getFirst().haveEqualValues(stateBefore[slot], stateVector[slot]);
         }
 
         private int internPair(int prefixId, int nextId) {
-            int cachedId = pairIds.get(prefixId, nextId);
+            int cachedId = idsByPair.get(prefixId, nextId);
             return cachedId == PairMap.ABSENT ? internNewPair(prefixId, nextId) : cachedId;
         }
 
         private int internNewPair(int prefixId, int nextId) {
-            synchronized (tables) {
-                int cachedId = pairIds.get(prefixId, nextId);
+            synchronized (transitionTables) {
+                int cachedId = idsByPair.get(prefixId, nextId);
                 if (cachedId == PairMap.ABSENT) {
-                    cachedId = pairIds.size();
-                    pairIds.put(prefixId, nextId, cachedId);
+                    cachedId = idsByPair.size();
+                    idsByPair.put(prefixId, nextId, cachedId);
                 }
                 return cachedId;
             }
         }
 
         @Override
-        public boolean ignoresChange(int slot, int[] before, int[] state) {
+        public boolean ignoresChange(int slot, int[] stateBefore, int[] stateVector) {
             for (int i = 0; i < slots.size(); i++) {
                 if (slots.get(i).slot() == slot
-                        && (compared
+                        && (includesEqualityBit
                                 || !projections
                                         .get(i)
-                                        .haveSameProjection(before[slot], state[slot]))) {
+                                        .haveSameProjection(
+                                                stateBefore[slot], stateVector[slot]))) {
                     return false;
                 }
             }

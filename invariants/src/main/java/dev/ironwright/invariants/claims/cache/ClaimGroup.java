@@ -5,9 +5,9 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheSettings;
 import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
-import dev.ironwright.invariants.claims.FalseTuple;
+import dev.ironwright.invariants.claims.FailingBinding;
 import dev.ironwright.invariants.claims.ObservedPart;
-import dev.ironwright.invariants.claims.packets.SearchMemo;
+import dev.ironwright.invariants.claims.packets.PacketQueryMemoizer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,126 +25,134 @@ import java.util.stream.Stream;
 /// value are checked. The result is cached by that value and the ids of the other parts, so a
 /// new packet costs one lookup regardless of what else its channel contains. If the hit rate
 /// is low, the cache is keyed by only the fields that the claims read (see
-/// [GroupReadTracker]).
+/// [ClaimGroupReadTracker]).
 ///
 /// A reachability goal is treated as its negation: it "holds" until it is reached.
 final class ClaimGroup {
 
-    private final Tables tables;
-    private final List<ObservedPart> parts;
-    private final @Nullable ObservedPart candidates;
+    private final Tables transitionTables;
+    private final List<ObservedPart> quantifiedParts;
+    private final @Nullable ObservedPart witnessSource;
 
     /// The observed parts, followed by the source of witness candidates, if any.
-    private final List<ObservedPart> partsAndCandidates;
+    private final List<ObservedPart> allObservedParts;
 
-    private final GroupTuples tuples;
-    private final boolean[] repeatedParts;
+    private final ClaimGroupEvaluator groupBindings;
+    private final boolean[] isPartRepeated;
 
     /// Whether one lookup covers all tuples: there are at most two parts, each single-valued.
     private final boolean usesSingleLookup;
 
-    private final List<PairMap> pairResults;
+    private final List<PairMap> pairResultsByPart;
 
     /// Whether every tuple has exactly two state-dependent components.
-    private boolean hasOnlyPairs;
+    private boolean hasOnlyPairBindings;
 
     private final GroupCachePolicy cachePolicy;
-    private final @Nullable PassingPairs passingPairs;
+    private final @Nullable PassingValuePairCache passingPairs;
 
     /// Evaluates a group with a single lookup once its cache has proved useless.
-    private @Nullable SearchMemo searchMemo;
+    private @Nullable PacketQueryMemoizer searchMemo;
 
     private volatile boolean isCacheBypassed;
     private final CacheSettings settings;
 
-    /// @param parts the parts that the state-dependent components range over
+    /// @param quantifiedParts the parts that the state-dependent components range over
     /// @param repeatedParts the parts that several components of one tuple range over
-    /// @param candidates the source of witness candidates, if the claim is existential
+    /// @param witnessSource the source of witness candidates, if the claim is existential
 
     ClaimGroup(
-            Tables tables,
-            List<ObservedPart> parts,
+            Tables transitionTables,
+            List<ObservedPart> quantifiedParts,
             Set<ObservedPart> repeatedParts,
-            Optional<ObservedPart> candidates,
-            CacheContext context) {
-        this.tables = tables;
-        this.parts = parts;
-        settings = context.settings();
-        this.candidates = candidates.orElse(null);
-        partsAndCandidates = Stream.concat(parts.stream(), candidates.stream()).toList();
-        tuples = new GroupTuples(tables, parts, this.candidates);
+            Optional<ObservedPart> witnessSource,
+            CacheContext cacheContext) {
+        this.transitionTables = transitionTables;
+        this.quantifiedParts = quantifiedParts;
+        settings = cacheContext.settings();
+        this.witnessSource = witnessSource.orElse(null);
+        allObservedParts = Stream.concat(quantifiedParts.stream(), witnessSource.stream()).toList();
+        groupBindings =
+                new ClaimGroupEvaluator(transitionTables, quantifiedParts, this.witnessSource);
         usesSingleLookup =
-                parts.isEmpty()
-                        || partsAndCandidates.size() == parts.size()
-                                && parts.size() <= 2
-                                && parts.stream().noneMatch(ObservedPart::isMultiValued);
-        hasOnlyPairs = candidates.isEmpty() && !usesSingleLookup;
-        pairResults = parts.stream().map(_ -> new PairMap()).toList();
-        this.repeatedParts = new boolean[parts.size()];
-        repeatedParts.forEach(partIndex -> this.repeatedParts[parts.indexOf(partIndex)] = true);
-        cachePolicy = new GroupCachePolicy(tables, partsAndCandidates, tuples, context);
+                quantifiedParts.isEmpty()
+                        || allObservedParts.size() == quantifiedParts.size()
+                                && quantifiedParts.size() <= 2
+                                && quantifiedParts.stream().noneMatch(ObservedPart::isMultiValued);
+        hasOnlyPairBindings = witnessSource.isEmpty() && !usesSingleLookup;
+        pairResultsByPart = quantifiedParts.stream().map(_ -> new PairMap()).toList();
+        this.isPartRepeated = new boolean[quantifiedParts.size()];
+        repeatedParts.forEach(
+                repeatedPart -> this.isPartRepeated[quantifiedParts.indexOf(repeatedPart)] = true);
+        cachePolicy =
+                new GroupCachePolicy(
+                        transitionTables, allObservedParts, groupBindings, cacheContext);
         passingPairs =
-                candidates.isEmpty() && settings.uses(ClaimCache.PASSING_PAIRS)
-                        ? PassingPairs.of(parts).orElse(null)
+                witnessSource.isEmpty() && settings.usesCache(ClaimCache.PASSING_PAIRS)
+                        ? PassingValuePairCache.createIfApplicable(quantifiedParts).orElse(null)
                         : null;
     }
 
     /// Adds a claim, with one observed part for each state-dependent component.
-    void assign(ClaimEvaluator evaluator, List<ObservedPart> partOfComponent) {
-        assert Thread.holdsLock(tables);
+    void addClaim(ClaimEvaluator evaluator, List<ObservedPart> partIndexByComponent) {
+        assert Thread.holdsLock(transitionTables);
         assert cachePolicy.cache().size() == 0 : "the cached results would not cover the new claim";
-        hasOnlyPairs &= partOfComponent.size() == 2;
-        tuples.assign(evaluator, partOfComponent);
+        hasOnlyPairBindings &= partIndexByComponent.size() == 2;
+        groupBindings.addClaim(evaluator, partIndexByComponent);
         if (usesSingleLookup && searchMemo == null) {
-            searchMemo = new SearchMemo(tables, evaluator.type(), parts, settings);
+            searchMemo =
+                    new PacketQueryMemoizer(
+                            transitionTables, evaluator.claimType(), quantifiedParts, settings);
         }
     }
 
     /// Returns the parts that the result depends on.
     List<ObservedPart> observedParts() {
-        return partsAndCandidates;
+        return allObservedParts;
     }
 
     /// Returns the cache key function of each part.
-    List<ClaimCacheKey> keys() {
-        return cachePolicy.cache().keys();
+    List<ClaimCacheKey> cacheKeys() {
+        return cachePolicy.cache().keyFunctions();
     }
 
     /// Returns true if the change to this slot may affect the claims. The result depends only
     /// on the slot's old and new values.
-    boolean isAffectedBy(int slot, int[] before, int[] state) {
-        return !cachePolicy.cache().ignoresChange(slot, before, state);
+    boolean isAffectedBy(int slot, int[] stateBefore, int[] stateVector) {
+        return !cachePolicy.cache().ignoresSlotChange(slot, stateBefore, stateVector);
     }
 
-    /// Returns true if all tuples hold in `state`, given that they held in `before`.
-    boolean holdsIfHeldBefore(int[] before, int[] state) {
-        return cachePolicy.cache().keyedByReads()
-                ? holdsFromScratch(before, state)
-                : holdsIfCheckedBefore(before, state);
+    /// Returns true if all tuples hold in `stateVector`, given that they held in `stateBefore`.
+    boolean holdsIfHeldBefore(int[] stateBefore, int[] stateVector) {
+        return cachePolicy.cache().isKeyedByFieldsRead()
+                ? holdsFromScratch(stateBefore, stateVector)
+                : holdsIfCheckedBefore(stateBefore, stateVector);
     }
 
-    /// A faster [#holdsIfHeldBefore]. Requires that this group has itself checked `before`,
+    /// A faster [#holdsIfHeldBefore]. Requires that this group has itself checked `stateBefore`,
     /// so that its reads there are recorded.
-    boolean holdsIfCheckedBefore(int[] before, int[] state) {
-        if (passingPairs != null && passingPairs.has(before, state)) {
+    boolean holdsIfCheckedBefore(int[] stateBefore, int[] stateVector) {
+        if (passingPairs != null && passingPairs.isKnownToPass(stateBefore, stateVector)) {
             cachePolicy.countLookup();
             return true;
         }
-        boolean holds =
+        boolean claimsHold =
                 usesSingleLookup
-                        ? holdsFromScratch(before, state)
-                        : newTuplesHold(cachePolicy.cache(), before, state);
-        if (holds
+                        ? holdsFromScratch(stateBefore, stateVector)
+                        : newBindingsHold(cachePolicy.cache(), stateBefore, stateVector);
+        if (claimsHold
                 && passingPairs != null
-                && (passingPairs.has(before, before) || hasNoTuple(before))) {
-            passingPairs.add(before, state);
+                && (passingPairs.isKnownToPass(stateBefore, stateBefore)
+                        || hasNoBindings(stateBefore))) {
+            passingPairs.recordPass(stateBefore, stateVector);
         }
-        return holds;
+        return claimsHold;
     }
 
-    private boolean hasNoTuple(int[] state) {
-        for (var part : parts) {
-            if (part.isMultiValued() && part.isEmpty(part.view(state, state))) {
+    private boolean hasNoBindings(int[] stateVector) {
+        for (var observedPart : quantifiedParts) {
+            if (observedPart.isMultiValued()
+                    && observedPart.hasNoElements(observedPart.valueId(stateVector, stateVector))) {
                 return true;
             }
         }
@@ -152,36 +160,42 @@ final class ClaimGroup {
     }
 
     /// Returns true if the result depends only on this host's state.
-    boolean dependsOnlyOn(int host) {
+    boolean dependsOnlyOnHost(int hostIndex) {
         return usesSingleLookup
-                && parts.size() == 1
-                && parts.getFirst().slots().stream().anyMatch(part -> part.slot() == host)
-                && parts.getFirst().slots().stream().allMatch(part -> part.slot() == host);
+                && quantifiedParts.size() == 1
+                && quantifiedParts.getFirst().underlyingSlots().stream()
+                        .anyMatch(slotRef -> slotRef.slot() == hostIndex)
+                && quantifiedParts.getFirst().underlyingSlots().stream()
+                        .allMatch(slotRef -> slotRef.slot() == hostIndex);
     }
 
     /// Returns true if the claims hold for each combination of quantified values that the step
-    /// from `before` to `state` introduces. Combinations that existed before are not checked
-    /// again.
-    private boolean newTuplesHold(GroupResultCache cache, int[] before, int[] state) {
-        int candidatesIndex = parts.size();
-        if (candidates != null
-                && cache.keyOf(candidatesIndex, before, before)
-                        != cache.keyOf(candidatesIndex, before, state)) {
-            return holdsFromScratch(before, state);
+    /// from `stateBefore` to `stateVector` introduces. Combinations that existed before are not
+    /// checked again.
+    private boolean newBindingsHold(
+            ClaimGroupResultCache cache, int[] stateBefore, int[] stateVector) {
+        int witnessSourceIndex = quantifiedParts.size();
+        if (witnessSource != null
+                && cache.keyOfStatePart(witnessSourceIndex, stateBefore, stateBefore)
+                        != cache.keyOfStatePart(witnessSourceIndex, stateBefore, stateVector)) {
+            return holdsFromScratch(stateBefore, stateVector);
         }
-        for (int partIndex = 0; partIndex < parts.size(); partIndex++) {
-            var part = parts.get(partIndex);
-            if (part.isMultiValued()) {
-                var addedElements =
-                        part.newElements(part.view(before, before), part.view(before, state));
-                for (int i = 0; i < addedElements.length(); i++) {
-                    if (!holds(partIndex, addedElements.get(i), before, state, true)) {
+        for (int partIndex = 0; partIndex < quantifiedParts.size(); partIndex++) {
+            var observedPart = quantifiedParts.get(partIndex);
+            if (observedPart.isMultiValued()) {
+                var addedElementIds =
+                        observedPart.addedElementIds(
+                                observedPart.valueId(stateBefore, stateBefore),
+                                observedPart.valueId(stateBefore, stateVector));
+                for (int i = 0; i < addedElementIds.length(); i++) {
+                    if (!holdsForElement(
+                            partIndex, addedElementIds.get(i), stateBefore, stateVector, true)) {
                         return false;
                     }
                 }
-            } else if (cache.keyOf(partIndex, before, before)
-                            != cache.keyOf(partIndex, before, state)
-                    && !holds(partIndex, 0, before, state, true)) {
+            } else if (cache.keyOfStatePart(partIndex, stateBefore, stateBefore)
+                            != cache.keyOfStatePart(partIndex, stateBefore, stateVector)
+                    && !holdsForElement(partIndex, 0, stateBefore, stateVector, true)) {
                 return false;
             }
         }
@@ -189,42 +203,45 @@ final class ClaimGroup {
     }
 
     /// Checks all tuples, assuming nothing about earlier states.
-    boolean holdsFromScratch(int[] before, int[] state) {
-        if (!tables.optimizations().enabled()) {
-            synchronized (tables) {
-                return tuples.holds(before, state);
+    boolean holdsFromScratch(int[] stateBefore, int[] stateVector) {
+        if (!transitionTables.optimizations().enabled()) {
+            synchronized (transitionTables) {
+                return groupBindings.allBindingsHold(stateBefore, stateVector);
             }
         }
-        boolean holds = checkAllTuples(before, state, true);
-        if (holds && passingPairs != null) {
-            passingPairs.add(before, state);
+        boolean claimsHold = checkAllBindings(stateBefore, stateVector, true);
+        if (claimsHold && passingPairs != null) {
+            passingPairs.recordPass(stateBefore, stateVector);
         }
-        return holds;
+        return claimsHold;
     }
 
     /// Returns true if the cache shows that all tuples hold for a stuttering step.
-    boolean holdsWhenStuttering(int[] state) {
-        return checkAllTuples(state, state, false);
+    boolean holdsWhenStuttering(int[] stateVector) {
+        return checkAllBindings(stateVector, stateVector, false);
     }
 
     /// Returns true if the claims hold for all combinations of their quantified values.
     ///
     /// @param evaluateOnMiss whether to evaluate the claims on a cache miss; if false, a miss makes
     /// this method return false
-    private boolean checkAllTuples(int[] before, int[] state, boolean evaluateOnMiss) {
-        if (passingPairs != null && passingPairs.has(before, state)) {
+    private boolean checkAllBindings(int[] stateBefore, int[] stateVector, boolean evaluateOnMiss) {
+        if (passingPairs != null && passingPairs.isKnownToPass(stateBefore, stateVector)) {
             cachePolicy.countLookup();
             return true;
         }
         if (usesSingleLookup && bypassesCache()) {
-            return evaluateOnMiss && holdsWithoutCache(before, state);
+            return evaluateOnMiss && holdsWithoutCache(stateBefore, stateVector);
         }
-        if (usesSingleLookup || !parts.getFirst().isMultiValued()) {
-            return holds(0, 0, before, state, evaluateOnMiss);
+        if (usesSingleLookup || !quantifiedParts.getFirst().isMultiValued()) {
+            return holdsForElement(0, 0, stateBefore, stateVector, evaluateOnMiss);
         }
-        var elements = parts.getFirst().elements(parts.getFirst().view(before, state));
-        for (int i = 0; i < elements.length(); i++) {
-            if (!holds(0, elements.get(i), before, state, evaluateOnMiss)) {
+        var elementIds =
+                quantifiedParts
+                        .getFirst()
+                        .elementIds(quantifiedParts.getFirst().valueId(stateBefore, stateVector));
+        for (int i = 0; i < elementIds.length(); i++) {
+            if (!holdsForElement(0, elementIds.get(i), stateBefore, stateVector, evaluateOnMiss)) {
                 return false;
             }
         }
@@ -235,31 +252,35 @@ final class ClaimGroup {
     /// skipped cache stays skipped for as long as the fallback cache, [#searchMemo], is
     /// effective.
     private boolean bypassesCache() {
-        if (isCacheBypassed && Objects.requireNonNull(searchMemo).isUseful()) {
+        if (isCacheBypassed && Objects.requireNonNull(searchMemo).isCachingWorthwhile()) {
             return true;
         }
-        boolean isCacheUseless = cachePolicy.isUseless();
+        boolean isCacheUseless = cachePolicy.isCacheUseless();
         if (isCacheUseless != isCacheBypassed) {
             isCacheBypassed = isCacheUseless;
         }
         return isCacheUseless;
     }
 
-    private boolean holdsWithoutCache(int[] before, int[] state) {
+    private boolean holdsWithoutCache(int[] stateBefore, int[] stateVector) {
         assert usesSingleLookup : "only single-valued parts can be evaluated without the lock";
-        var witnesses = tuples.candidates(before, state);
+        var witnesses = groupBindings.witnessCandidates(stateBefore, stateVector);
         var memo = Objects.requireNonNull(searchMemo);
-        int result =
-                memo.isUseful()
-                        ? memo.evaluate(
-                                before,
-                                state,
-                                values -> tuples.holds(values, witnesses),
-                                holds -> holds ? 1 : 0)
-                        : SearchMemo.NOT_CACHED;
-        return result == SearchMemo.NOT_CACHED
-                ? tuples.holds(ObservedPart.valuesIn(parts, before, state, tables), witnesses)
-                : result == 1;
+        int memoResult =
+                memo.isCachingWorthwhile()
+                        ? memo.getOrCompute(
+                                stateBefore,
+                                stateVector,
+                                componentValues ->
+                                        groupBindings.allBindingsHold(componentValues, witnesses),
+                                claimsHold -> claimsHold ? 1 : 0)
+                        : PacketQueryMemoizer.NOT_CACHED;
+        return memoResult == PacketQueryMemoizer.NOT_CACHED
+                ? groupBindings.allBindingsHold(
+                        ObservedPart.valuesInState(
+                                quantifiedParts, stateBefore, stateVector, transitionTables),
+                        witnesses)
+                : memoResult == 1;
     }
 
     /// Returns true if the claims hold for all combinations of quantified values that include
@@ -267,94 +288,131 @@ final class ClaimGroup {
     ///
     /// @param partIndex the index of the host, channel or other state part that has the value
     ///
-    /// @param element the id of the value; ignored if that part always has exactly one value
-    private boolean holds(
-            int partIndex, int element, int[] before, int[] state, boolean evaluateOnMiss) {
+    /// @param elementId the id of the value; ignored if that part always has exactly one value
+    private boolean holdsForElement(
+            int partIndex,
+            int elementId,
+            int[] stateBefore,
+            int[] stateVector,
+            boolean evaluateOnMiss) {
         var cache = cachePolicy.cache();
         cachePolicy.countLookup();
-        int cachedResult = cache.get(partIndex, key(cache, partIndex, element, before, state));
-        return cachedResult == GroupResultCache.UNKNOWN
-                ? evaluateOnMiss && evaluate(partIndex, element, before, state)
-                : cachedResult == GroupResultCache.HOLDS;
+        int cachedResult =
+                cache.get(
+                        partIndex,
+                        resultCacheKey(cache, partIndex, elementId, stateBefore, stateVector));
+        return cachedResult == ClaimGroupResultCache.RESULT_UNKNOWN
+                ? evaluateOnMiss && evaluateAndCache(partIndex, elementId, stateBefore, stateVector)
+                : cachedResult == ClaimGroupResultCache.RESULT_HOLDS;
     }
 
     /// Builds the result-cache key for checking one quantified value, such as a new packet.
     /// The key combines that value's id with the ids of the rest of the state that the claims
     /// read.
-    private long key(
-            GroupResultCache cache, int partIndex, int element, int[] before, int[] state) {
+    private long resultCacheKey(
+            ClaimGroupResultCache cache,
+            int partIndex,
+            int elementId,
+            int[] stateBefore,
+            int[] stateVector) {
         if (usesSingleLookup) {
-            return cache.keyOfAll(before, state);
+            return cache.keyOfAllBindings(stateBefore, stateVector);
         }
         int prefixId =
-                parts.get(partIndex).isMultiValued()
-                        ? element
-                        : cache.keyOf(partIndex, before, state);
-        for (int otherPartIndex = 0; otherPartIndex < parts.size(); otherPartIndex++) {
-            if (otherPartIndex != partIndex || repeatedParts[partIndex]) {
-                int otherKey = cache.keyOf(otherPartIndex, before, state);
-                if (parts.get(otherPartIndex).isMultiValued()
-                        && parts.get(otherPartIndex).isEmpty(otherKey)) {
-                    return GroupResultCache.NO_TUPLES;
+                quantifiedParts.get(partIndex).isMultiValued()
+                        ? elementId
+                        : cache.keyOfStatePart(partIndex, stateBefore, stateVector);
+        for (int otherPartIndex = 0; otherPartIndex < quantifiedParts.size(); otherPartIndex++) {
+            if (otherPartIndex != partIndex || isPartRepeated[partIndex]) {
+                int otherKey = cache.keyOfStatePart(otherPartIndex, stateBefore, stateVector);
+                if (quantifiedParts.get(otherPartIndex).isMultiValued()
+                        && quantifiedParts.get(otherPartIndex).hasNoElements(otherKey)) {
+                    return ClaimGroupResultCache.NO_BINDINGS_KEY;
                 }
-                prefixId = cache.internPair(prefixId, otherKey);
+                prefixId = cache.internIdPair(prefixId, otherKey);
             }
         }
-        return GroupResultCache.key(
-                prefixId, candidates == null ? 0 : cache.keyOf(parts.size(), before, state));
+        return ClaimGroupResultCache.packKey(
+                prefixId,
+                witnessSource == null
+                        ? 0
+                        : cache.keyOfStatePart(quantifiedParts.size(), stateBefore, stateVector));
     }
 
-    private boolean evaluate(int partIndex, int element, int[] before, int[] state) {
-        synchronized (tables) {
+    private boolean evaluateAndCache(
+            int partIndex, int elementId, int[] stateBefore, int[] stateVector) {
+        synchronized (transitionTables) {
             var cache = cachePolicy.cache();
-            int cachedResult = cache.get(partIndex, key(cache, partIndex, element, before, state));
-            if (cachedResult != GroupResultCache.UNKNOWN) {
-                return cachedResult == GroupResultCache.HOLDS;
+            int cachedResult =
+                    cache.get(
+                            partIndex,
+                            resultCacheKey(cache, partIndex, elementId, stateBefore, stateVector));
+            if (cachedResult != ClaimGroupResultCache.RESULT_UNKNOWN) {
+                return cachedResult == ClaimGroupResultCache.RESULT_HOLDS;
             }
-            boolean holds = evaluateTuples(partIndex, element, before, state);
+            boolean claimsHold = evaluateBindings(partIndex, elementId, stateBefore, stateVector);
             cachePolicy.recordEvaluation(
-                    usesSingleLookup ? GroupTuples.ALL : partIndex, element, before, state, holds);
-            if (settings.uses(ClaimCache.GROUP_RESULTS)) {
+                    usesSingleLookup ? ClaimGroupEvaluator.ALL_STATE_PARTS : partIndex,
+                    elementId,
+                    stateBefore,
+                    stateVector,
+                    claimsHold);
+            if (settings.usesCache(ClaimCache.GROUP_RESULTS)) {
                 var currentCache = cachePolicy.cache();
                 currentCache.put(
-                        partIndex, key(currentCache, partIndex, element, before, state), holds);
+                        partIndex,
+                        resultCacheKey(
+                                currentCache, partIndex, elementId, stateBefore, stateVector),
+                        claimsHold);
             }
-            return holds;
+            return claimsHold;
         }
     }
 
-    private boolean evaluateTuples(int partIndex, int element, int[] before, int[] state) {
-        assert Thread.holdsLock(tables);
+    private boolean evaluateBindings(
+            int partIndex, int elementId, int[] stateBefore, int[] stateVector) {
+        assert Thread.holdsLock(transitionTables);
         if (usesSingleLookup) {
-            return tuples.holds(before, state);
+            return groupBindings.allBindingsHold(stateBefore, stateVector);
         }
-        int elementId = tuples.elementOf(partIndex, element, before, state);
-        return hasOnlyPairs && !cachePolicy.tracksReads() && settings.uses(ClaimCache.GROUP_RESULTS)
-                ? holdsInAllPairs(partIndex, elementId, before, state)
-                : tuples.holds(partIndex, elementId, before, state);
+        int resolvedElementId =
+                groupBindings.resolveElementId(partIndex, elementId, stateBefore, stateVector);
+        return hasOnlyPairBindings
+                        && !cachePolicy.tracksReads()
+                        && settings.usesCache(ClaimCache.GROUP_RESULTS)
+                ? holdsInAllPairs(partIndex, resolvedElementId, stateBefore, stateVector)
+                : groupBindings.holdsForElement(
+                        partIndex, resolvedElementId, stateBefore, stateVector);
     }
 
-    /// Checks claims that have two quantified variables. Fixes one variable to `element`, and
+    /// Checks claims that have two quantified variables. Fixes one variable to `elementId`, and
     /// returns true if the claims hold for every value of the second variable.
-    private boolean holdsInAllPairs(int partIndex, int element, int[] before, int[] state) {
-        int otherPartIndex = parts.size() - 1 - partIndex;
-        var part = parts.get(otherPartIndex);
-        return part.elements(part.view(before, state)).stream()
-                .allMatch(each -> holdsForPair(partIndex, element, otherPartIndex, each));
+    private boolean holdsInAllPairs(
+            int partIndex, int elementId, int[] stateBefore, int[] stateVector) {
+        int otherPartIndex = quantifiedParts.size() - 1 - partIndex;
+        var observedPart = quantifiedParts.get(otherPartIndex);
+        return observedPart.elementIds(observedPart.valueId(stateBefore, stateVector)).stream()
+                .allMatch(otherElementId ->
+                        holdsForPair(partIndex, elementId, otherPartIndex, otherElementId));
     }
 
-    private boolean holdsForPair(int partIndex, int element, int otherPartIndex, int otherElement) {
-        int cachedResult = pairResults.get(partIndex).get(element, otherElement);
+    private boolean holdsForPair(
+            int partIndex, int elementId, int otherPartIndex, int otherElementId) {
+        int cachedResult = pairResultsByPart.get(partIndex).get(elementId, otherElementId);
         if (cachedResult == PairMap.ABSENT) {
             cachedResult =
-                    tuples.failsForPair(partIndex, element, otherPartIndex, otherElement) ? 1 : 0;
-            pairResults.get(partIndex).put(element, otherElement, cachedResult);
+                    groupBindings.failsForElementPair(
+                                    partIndex, elementId, otherPartIndex, otherElementId)
+                            ? 1
+                            : 0;
+            pairResultsByPart.get(partIndex).put(elementId, otherElementId, cachedResult);
         }
         return cachedResult == 0;
     }
 
     /// Reports every failing tuple.
-    void failures(int[] before, int[] state, Consumer<FalseTuple> failureConsumer) {
-        tuples.failures(before, state, failureConsumer);
+    void forEachFailure(
+            int[] stateBefore, int[] stateVector, Consumer<FailingBinding> failureConsumer) {
+        groupBindings.reportFailingBindings(stateBefore, stateVector, failureConsumer);
     }
 }

@@ -24,28 +24,31 @@ import java.util.Set;
 /// only adds the groups that involve a new channel.
 final class ClaimGrouping {
 
-    private final Tables tables;
-    private final CacheContext context;
-    private final List<Member> groupedClaims;
-    private final Map<ObservedPart, Integer> partIndices = new HashMap<>();
-    private final Map<Key, ClaimGroup> groups = new HashMap<>();
+    private final Tables transitionTables;
+    private final CacheContext cacheContext;
+    private final List<GroupedClaim> groupedClaims;
+    private final Map<ObservedPart, Integer> indicesByPart = new HashMap<>();
+    private final Map<GroupKey, ClaimGroup> groupsByKey = new HashMap<>();
 
     /// A claim, with the current and previously grouped state parts of each of its
     /// components.
-    private static final class Member {
-        final ClaimType type;
+    private static final class GroupedClaim {
+        final ClaimType claimType;
         final ClaimEvaluator evaluator;
-        final Optional<ObservedPart> candidates;
+        final Optional<ObservedPart> witnessSource;
         final List<List<ObservedPart>> currentParts = new ArrayList<>();
         final List<Set<ObservedPart>> groupedParts = new ArrayList<>();
-        boolean initialized;
+        boolean isInitialized;
 
-        Member(ClaimType type, ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {
-            this.type = type;
+        GroupedClaim(
+                ClaimType claimType,
+                ClaimEvaluator evaluator,
+                Optional<ObservedPart> witnessSource) {
+            this.claimType = claimType;
             this.evaluator = evaluator;
-            this.candidates = candidates;
+            this.witnessSource = witnessSource;
             evaluator
-                    .stateComponents()
+                    .stateComponentIndices()
                     .forEach(_ -> {
                         currentParts.add(List.of());
                         groupedParts.add(new HashSet<>());
@@ -55,41 +58,47 @@ final class ClaimGrouping {
 
     /// Identifies a [ClaimGroup] by the indices of the state parts that it observes.
     ///
-    /// @param candidates the index of the source of witness candidates, or -1
-    private record Key(ImmutableIntArray parts, ImmutableIntArray repeatedParts, int candidates) {
+    /// @param witnessSourceIndex the index of the source of witness candidates, or -1
+    private record GroupKey(
+            ImmutableIntArray partIndices,
+            ImmutableIntArray repeatedPartIndices,
+            int witnessSourceIndex) {
 
         /// An additive hash would collide for the many sets of hosts with equal sums.
         @Override
         public int hashCode() {
-            int hash = candidates;
-            for (int i = 0; i < parts.length(); i++) {
-                hash = (hash ^ parts.get(i)) * 0x9E3779B1;
+            int hash = witnessSourceIndex;
+            for (int i = 0; i < partIndices.length(); i++) {
+                hash = (hash ^ partIndices.get(i)) * 0x9E3779B1;
                 hash ^= hash >>> 15;
             }
-            return hash + repeatedParts.length();
+            return hash + repeatedPartIndices.length();
         }
     }
 
-    ClaimGrouping(Tables tables, CacheContext context, List<PreparedClaim> claims) {
-        this.tables = tables;
-        this.context = context;
+    ClaimGrouping(Tables transitionTables, CacheContext cacheContext, List<PreparedClaim> claims) {
+        this.transitionTables = transitionTables;
+        this.cacheContext = cacheContext;
         groupedClaims =
                 claims.stream()
                         .map(claim ->
-                                new Member(claim.type(), claim.evaluator(), claim.candidates()))
+                                new GroupedClaim(
+                                        claim.claimType(),
+                                        claim.evaluator(),
+                                        claim.witnessSource()))
                         .toList();
     }
 
     /// Returns the groups added since the last call.
-    List<ClaimGroup> newGroups() {
-        assert Thread.holdsLock(tables);
+    List<ClaimGroup> createNewGroups() {
+        assert Thread.holdsLock(transitionTables);
         var addedGroups = new ArrayList<ClaimGroup>();
         for (var groupedClaim : groupedClaims) {
             if (refreshQuantifiedParts(groupedClaim)) {
                 var assignments = new LinkedHashMap<ImmutableIntArray, List<List<ObservedPart>>>();
-                assign(groupedClaim, assignments);
-                assignments.forEach((partSet, chosenParts) ->
-                        addToGroup(groupedClaim, partSet, chosenParts, addedGroups));
+                collectNewAssignments(groupedClaim, assignments);
+                assignments.forEach((partIndexSet, chosenParts) ->
+                        addToGroup(groupedClaim, partIndexSet, chosenParts, addedGroups));
             }
         }
         return addedGroups;
@@ -98,14 +107,17 @@ final class ClaimGrouping {
     /// Refreshes the list of hosts, channels and variables that a claim quantifies over.
     /// Returns true on the first call, or if the search has discovered a new channel since the
     /// last call.
-    private boolean refreshQuantifiedParts(Member groupedClaim) {
-        boolean hasNewParts = !groupedClaim.initialized;
-        groupedClaim.initialized = true;
+    private boolean refreshQuantifiedParts(GroupedClaim groupedClaim) {
+        boolean hasNewParts = !groupedClaim.isInitialized;
+        groupedClaim.isInitialized = true;
         for (int i = 0; i < groupedClaim.currentParts.size(); i++) {
             groupedClaim.groupedParts.get(i).addAll(groupedClaim.currentParts.get(i));
-            int component = groupedClaim.evaluator.stateComponents().get(i);
+            int componentIndex = groupedClaim.evaluator.stateComponentIndices().get(i);
             groupedClaim.currentParts.set(
-                    i, context.parts().of(groupedClaim.type.components().get(component)));
+                    i,
+                    cacheContext
+                            .observedParts()
+                            .partsOf(groupedClaim.claimType.components().get(componentIndex)));
             hasNewParts |=
                     groupedClaim.currentParts.get(i).size()
                             > groupedClaim.groupedParts.get(i).size();
@@ -116,88 +128,94 @@ final class ClaimGrouping {
     /// Enumerates the new ways to bind a claim's quantified variables to hosts, channels and
     /// other parts of the state. Bindings that use the same set of parts are stored under the
     /// same map key.
-    private void assign(
-            Member groupedClaim,
+    private void collectNewAssignments(
+            GroupedClaim groupedClaim,
             Map<ImmutableIntArray, List<List<ObservedPart>>> assignmentsByPartSet) {
-        int components = groupedClaim.currentParts.size();
-        if (components == 0) {
+        int componentCount = groupedClaim.currentParts.size();
+        if (componentCount == 0) {
             assignmentsByPartSet.put(ImmutableIntArray.of(), List.of(List.of()));
         }
-        for (int firstNewComponent = 0; firstNewComponent < components; firstNewComponent++) {
-            var choices = new ArrayList<List<ObservedPart>>();
-            for (int i = 0; i < components; i++) {
+        for (int firstNewComponentIndex = 0;
+                firstNewComponentIndex < componentCount;
+                firstNewComponentIndex++) {
+            var choicesByComponent = new ArrayList<List<ObservedPart>>();
+            for (int i = 0; i < componentCount; i++) {
                 var groupedParts = groupedClaim.groupedParts.get(i);
-                int comparedToFirstNew = Integer.compare(i, firstNewComponent);
-                choices.add(
+                int comparedToFirstNew = Integer.compare(i, firstNewComponentIndex);
+                choicesByComponent.add(
                         comparedToFirstNew > 0
                                 ? groupedClaim.currentParts.get(i)
                                 : groupedClaim.currentParts.get(i).stream()
-                                        .filter(part ->
-                                                groupedParts.contains(part)
+                                        .filter(observedPart ->
+                                                groupedParts.contains(observedPart)
                                                         == comparedToFirstNew < 0)
                                         .toList());
             }
-            if (choices.stream().noneMatch(List::isEmpty)) {
-                enumerateAssignments(choices, new ArrayList<>(), assignmentsByPartSet);
+            if (choicesByComponent.stream().noneMatch(List::isEmpty)) {
+                enumerateAssignments(choicesByComponent, new ArrayList<>(), assignmentsByPartSet);
             }
         }
     }
 
     private void enumerateAssignments(
-            List<List<ObservedPart>> choices,
+            List<List<ObservedPart>> choicesByComponent,
             List<ObservedPart> chosenParts,
             Map<ImmutableIntArray, List<List<ObservedPart>>> assignmentsByPartSet) {
-        if (chosenParts.size() == choices.size()) {
+        if (chosenParts.size() == choicesByComponent.size()) {
             assignmentsByPartSet
                     .computeIfAbsent(indicesOf(chosenParts), _ -> new ArrayList<>(2))
                     .add(List.copyOf(chosenParts));
             return;
         }
-        for (var part : choices.get(chosenParts.size())) {
-            chosenParts.add(part);
-            enumerateAssignments(choices, chosenParts, assignmentsByPartSet);
+        for (var observedPart : choicesByComponent.get(chosenParts.size())) {
+            chosenParts.add(observedPart);
+            enumerateAssignments(choicesByComponent, chosenParts, assignmentsByPartSet);
             chosenParts.removeLast();
         }
     }
 
     /// Returns the indices of the given parts of the state, sorted and without duplicates.
-    private ImmutableIntArray indicesOf(List<ObservedPart> parts) {
+    private ImmutableIntArray indicesOf(List<ObservedPart> observedParts) {
         return ImmutableIntArray.copyOf(
-                parts.stream().mapToInt(this::indexOf).sorted().distinct().toArray());
+                observedParts.stream().mapToInt(this::indexOf).sorted().distinct().toArray());
     }
 
-    private int indexOf(ObservedPart part) {
-        return partIndices.computeIfAbsent(part, _ -> partIndices.size());
+    private int indexOf(ObservedPart observedPart) {
+        return indicesByPart.computeIfAbsent(observedPart, _ -> indicesByPart.size());
     }
 
     private void addToGroup(
-            Member groupedClaim,
-            ImmutableIntArray partSet,
+            GroupedClaim groupedClaim,
+            ImmutableIntArray partIndexSet,
             List<List<ObservedPart>> assignments,
             List<ClaimGroup> addedGroups) {
         var repeatedParts = new HashSet<ObservedPart>();
         for (var assignment : assignments) {
             var distinctParts = new HashSet<ObservedPart>();
             assignment.stream()
-                    .filter(part -> !distinctParts.add(part))
+                    .filter(observedPart -> !distinctParts.add(observedPart))
                     .forEach(repeatedParts::add);
         }
-        var key =
-                new Key(
-                        partSet,
+        var groupKey =
+                new GroupKey(
+                        partIndexSet,
                         indicesOf(List.copyOf(repeatedParts)),
-                        groupedClaim.candidates.map(this::indexOf).orElse(-1));
-        var group = groups.get(key);
+                        groupedClaim.witnessSource.map(this::indexOf).orElse(-1));
+        var group = groupsByKey.get(groupKey);
         if (group == null) {
             var orderedParts = assignments.getFirst().stream().distinct().toList();
             group =
                     new ClaimGroup(
-                            tables, orderedParts, repeatedParts, groupedClaim.candidates, context);
-            groups.put(key, group);
+                            transitionTables,
+                            orderedParts,
+                            repeatedParts,
+                            groupedClaim.witnessSource,
+                            cacheContext);
+            groupsByKey.put(groupKey, group);
             addedGroups.add(group);
         }
         for (var assignment : assignments) {
-            group.assign(groupedClaim.evaluator, assignment);
+            group.addClaim(groupedClaim.evaluator, assignment);
         }
     }
 }

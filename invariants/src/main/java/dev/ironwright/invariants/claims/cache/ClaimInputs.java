@@ -2,7 +2,7 @@ package dev.ironwright.invariants.claims.cache;
 
 import dev.ironwright.explorer.search.ClaimQuery.Input;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.CollectionPart;
+import dev.ironwright.invariants.claims.ObservedCollection;
 import dev.ironwright.invariants.claims.ObservedPart;
 
 import org.jspecify.annotations.Nullable;
@@ -22,113 +22,124 @@ import java.util.function.IntUnaryOperator;
 final class ClaimInputs {
     private static final IntUnaryOperator ENTIRE_VALUE_KEY = IntUnaryOperator.identity();
 
-    private final Tables tables;
-    private final CacheContext context;
+    private final Tables transitionTables;
+    private final CacheContext cacheContext;
 
     /// Parts with the same structure as those of every query.
     private final List<ObservedPart> templateParts;
 
-    private volatile @Nullable GroupReadTracker tracker;
+    private volatile @Nullable ClaimGroupReadTracker readTracker;
     private boolean trackingAttempted;
-    private List<ClaimCacheKey> keys = List.of();
-    private final AtomicInteger version = new AtomicInteger();
+    private List<ClaimCacheKey> cacheKeys = List.of();
+    private final AtomicInteger inputsVersion = new AtomicInteger();
 
     /// @param templateParts the parts of any one query of the claim
-    ClaimInputs(Tables tables, CacheContext context, List<ObservedPart> templateParts) {
-        this.tables = tables;
-        this.context = context;
+    ClaimInputs(
+            Tables transitionTables, CacheContext cacheContext, List<ObservedPart> templateParts) {
+        this.transitionTables = transitionTables;
+        this.cacheContext = cacheContext;
         this.templateParts = templateParts;
     }
 
     /// Returns a number that increases whenever the inputs change.
-    int version() {
-        return version.get();
+    int inputsVersion() {
+        return inputsVersion.get();
     }
 
     /// Starts to track reads. Returns false if that is pointless, or was tried before.
-    boolean narrow() {
-        if (trackingAttempted || templateParts.stream().allMatch(part -> part.slots().isEmpty())) {
+    boolean narrowToFieldsRead() {
+        if (trackingAttempted
+                || templateParts.stream()
+                        .allMatch(observedPart -> observedPart.underlyingSlots().isEmpty())) {
             return false;
         }
         trackingAttempted = true;
-        synchronized (tables) {
-            tracker = new GroupReadTracker(tables, context.instrumentedClaims(), templateParts);
-            keys = tracker.keys();
+        synchronized (transitionTables) {
+            readTracker =
+                    new ClaimGroupReadTracker(
+                            transitionTables, cacheContext.instrumentedClaims(), templateParts);
+            cacheKeys = readTracker.cacheKeys();
         }
-        version.incrementAndGet();
+        inputsVersion.incrementAndGet();
         return true;
     }
 
     /// Stops tracking reads permanently.
-    void widen() {
-        version.addAndGet(tracker == null ? 0 : 1);
+    void stopTrackingReads() {
+        inputsVersion.addAndGet(readTracker == null ? 0 : 1);
         trackingAttempted = true;
-        tracker = null;
-        keys = List.of();
+        readTracker = null;
+        cacheKeys = List.of();
     }
 
     boolean isNarrowed() {
-        return tracker != null;
+        return readTracker != null;
     }
 
     /// Runs an evaluation that records its reads, if they are tracked, and adjusts the
     /// inputs.
     ///
     /// @param isReachable whether the entire arguments come from one reachable state or step
-    void track(boolean isReachable, Consumer<GroupReadTracker> evaluation) {
-        var currentTracker = tracker;
+    void track(boolean isReachable, Consumer<ClaimGroupReadTracker> evaluation) {
+        var currentTracker = readTracker;
         if (currentTracker == null) {
             return;
         }
-        synchronized (tables) {
+        synchronized (transitionTables) {
             currentTracker.setStopsAtNewRead(!isReachable);
             evaluation.accept(currentTracker);
-            if (!currentTracker.isUsable()) {
-                widen();
-            } else if (!currentTracker.isCoveredBy(keys)) {
-                keys = currentTracker.keys();
-                version.incrementAndGet();
+            if (!currentTracker.isTrackingValid()) {
+                stopTrackingReads();
+            } else if (!currentTracker.areReadsCoveredBy(cacheKeys)) {
+                cacheKeys = currentTracker.cacheKeys();
+                inputsVersion.incrementAndGet();
             }
         }
     }
 
     /// Adds the inputs of the part at an index of the shape.
     ///
-    /// @param before whether the part is evaluated in the state before the step
+    /// @param isBeforeStep whether the part is evaluated in the state before the step
     /// @param onlyFieldsRead whether to apply the recorded reads
     void addInputs(
-            int index,
-            ObservedPart part,
-            boolean before,
+            int partIndex,
+            ObservedPart observedPart,
+            boolean isBeforeStep,
             boolean onlyFieldsRead,
             List<Input> inputs) {
         var fieldKey =
                 onlyFieldsRead
-                                && !keys.isEmpty()
-                                && keys.get(index) instanceof ClaimCacheKey.ByFields it
-                        ? it
+                                && !cacheKeys.isEmpty()
+                                && cacheKeys.get(partIndex)
+                                        instanceof ClaimCacheKey.ReadFieldsKey readFieldsKey
+                        ? readFieldsKey
                         : null;
-        var slots = part.slots();
+        var slots = observedPart.underlyingSlots();
         for (int i = 0; i < slots.size(); i++) {
             int slot = slots.get(i).slot();
-            IntUnaryOperator key = ENTIRE_VALUE_KEY;
+            IntUnaryOperator keyFunction = ENTIRE_VALUE_KEY;
             if (fieldKey != null) {
-                synchronized (tables) {
-                    key =
-                            context.instrumentedClaims()
-                                    .projection(slot, fieldKey.projections().get(i).read());
+                synchronized (transitionTables) {
+                    keyFunction =
+                            cacheContext
+                                    .instrumentedClaims()
+                                    .projection(slot, fieldKey.projections().get(i).readSet());
                 }
             }
-            inputs.add(new Input.Value(slot, before || slots.get(i).before(), key));
+            inputs.add(
+                    new Input.SlotValue(
+                            slot, isBeforeStep || slots.get(i).isBeforeStep(), keyFunction));
         }
-        if (fieldKey != null && fieldKey.compared()) {
-            inputs.add(new Input.Equality(slots.getFirst().slot()));
+        if (fieldKey != null && fieldKey.includesEqualityBit()) {
+            inputs.add(new Input.SlotUnchanged(slots.getFirst().slot()));
         }
-        switch (part instanceof CollectionPart collection ? collection.source() : part) {
+        switch (observedPart instanceof ObservedCollection collection
+                ? collection.elementSource()
+                : observedPart) {
             case ObservedPart.AllPackets allPackets ->
-                    inputs.add(new Input.AllPackets(allPackets.reader(), before));
+                    inputs.add(new Input.AllPackets(allPackets.inboxReader(), isBeforeStep));
             case ObservedPart.Inbox inbox ->
-                    inputs.add(new Input.AllPackets(inbox.reader(), before));
+                    inputs.add(new Input.AllPackets(inbox.inboxReader(), isBeforeStep));
             default -> {}
         }
     }

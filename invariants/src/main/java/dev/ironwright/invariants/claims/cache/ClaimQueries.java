@@ -6,11 +6,11 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.search.ClaimQuery;
 import dev.ironwright.explorer.search.ClaimQuery.Input;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Abstraction;
+import dev.ironwright.invariants.claims.AbstractionFunction;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.PreparedClaim;
-import dev.ironwright.invariants.claims.refinement.RefinementTable;
+import dev.ironwright.invariants.claims.refinement.RefinementChecker;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Component;
 
@@ -26,95 +26,106 @@ import java.util.stream.IntStream;
 /// assignment of hosts to its components. A packet component is assigned the host that sent
 /// the packet.
 public final class ClaimQueries {
-    private final Tables tables;
+    private final Tables transitionTables;
     private final ClaimEvaluator evaluator;
-    private final @Nullable RefinementTable refinement;
-    private final @Nullable ObservedPart candidates;
-    private final List<List<Choice>> choices = new ArrayList<>();
+    private final @Nullable RefinementChecker refinementTable;
+    private final @Nullable ObservedPart witnessSource;
+    private final List<List<ComponentChoice>> choicesByComponent = new ArrayList<>();
 
     /// The reads of the claim itself, and of each abstraction function that it uses.
     private final ClaimInputs claimInputs;
 
-    private final Map<Abstraction, ClaimInputs> abstractions = new LinkedHashMap<>();
+    private final Map<AbstractionFunction, ClaimInputs> inputsByAbstraction = new LinkedHashMap<>();
 
     /// The index of each component's part in the shape of [#claimInputs].
     private final ImmutableIntArray templateIndices;
 
     /// What a state-dependent component is assigned to.
-    private sealed interface Choice {
-        record Part(ObservedPart part) implements Choice {}
+    private sealed interface ComponentChoice {
+        record StatePartChoice(ObservedPart observedPart) implements ComponentChoice {}
 
-        record Sender(Class<?> message, int host) implements Choice {}
+        record PacketSenderChoice(Class<?> messageType, int hostIndex) implements ComponentChoice {}
     }
 
-    /// @param refinement the table of the claim, if it is a refinement
+    /// @param refinementTable the table of the claim, if it is a refinement
     public ClaimQueries(
-            Tables tables,
-            CacheContext context,
+            Tables transitionTables,
+            CacheContext cacheContext,
             PreparedClaim claim,
-            @Nullable RefinementTable refinement) {
-        assert Thread.holdsLock(tables);
-        this.tables = tables;
-        this.refinement = refinement;
+            @Nullable RefinementChecker refinementTable) {
+        assert Thread.holdsLock(transitionTables);
+        this.transitionTables = transitionTables;
+        this.refinementTable = refinementTable;
         evaluator = claim.evaluator();
-        candidates = claim.candidates().orElse(null);
-        if (refinement == null) {
-            for (int component : evaluator.stateComponents()) {
-                choices.add(choicesOf(context, claim.type().components().get(component)));
+        witnessSource = claim.witnessSource().orElse(null);
+        if (refinementTable == null) {
+            for (int componentIndex : evaluator.stateComponentIndices()) {
+                choicesByComponent.add(
+                        choicesOf(
+                                cacheContext, claim.claimType().components().get(componentIndex)));
             }
         } else {
-            registerAbstraction(context, context.parts().abstraction(claim.type()));
+            registerAbstraction(
+                    cacheContext, cacheContext.observedParts().abstractionOf(claim.claimType()));
         }
         var templateParts = new ArrayList<ObservedPart>();
-        for (var each : choices) {
+        for (var componentChoices : choicesByComponent) {
             // Reads of a packet are not tracked, like those of a constant environment.
-            var part =
-                    !each.isEmpty() && each.getFirst() instanceof Choice.Part(var first)
-                            ? first
-                            : new ObservedPart.Variables(tables, -1);
-            templateParts.add(part);
-            if (part instanceof ObservedPart.Abstract(var abstraction)) {
-                registerAbstraction(context, abstraction);
+            var observedPart =
+                    !componentChoices.isEmpty()
+                                    && componentChoices.getFirst()
+                                            instanceof
+                                            ComponentChoice.StatePartChoice(var firstPart)
+                            ? firstPart
+                            : new ObservedPart.GlobalVariables(transitionTables, -1);
+            templateParts.add(observedPart);
+            if (observedPart instanceof ObservedPart.AbstractState(var abstraction)) {
+                registerAbstraction(cacheContext, abstraction);
             }
         }
         templateIndices = ImmutableIntArray.copyOf(IntStream.range(0, templateParts.size()));
-        claim.candidates().ifPresent(templateParts::add);
-        claimInputs = new ClaimInputs(tables, context, templateParts);
+        claim.witnessSource().ifPresent(templateParts::add);
+        claimInputs = new ClaimInputs(transitionTables, cacheContext, templateParts);
     }
 
-    private void registerAbstraction(CacheContext context, Abstraction abstraction) {
-        abstractions.put(abstraction, new ClaimInputs(tables, context, abstraction.parts()));
+    private void registerAbstraction(CacheContext cacheContext, AbstractionFunction abstraction) {
+        inputsByAbstraction.put(
+                abstraction,
+                new ClaimInputs(transitionTables, cacheContext, abstraction.observedParts()));
     }
 
-    private List<Choice> choicesOf(CacheContext context, Component component) {
-        return component instanceof Component.Packets(var message)
-                ? IntStream.range(0, tables.hosts())
-                        .<Choice>mapToObj(host -> new Choice.Sender(message, host))
+    private List<ComponentChoice> choicesOf(CacheContext cacheContext, Component component) {
+        return component instanceof Component.Packets(var messageType)
+                ? IntStream.range(0, transitionTables.hosts())
+                        .<ComponentChoice>mapToObj(hostIndex ->
+                                new ComponentChoice.PacketSenderChoice(messageType, hostIndex))
                         .toList()
-                : context.parts().of(component).stream().<Choice>map(Choice.Part::new).toList();
+                : cacheContext.observedParts().partsOf(component).stream()
+                        .<ComponentChoice>map(ComponentChoice.StatePartChoice::new)
+                        .toList();
     }
 
-    public List<ClaimQuery> all() {
-        return Lists.cartesianProduct(choices).stream()
-                .<ClaimQuery>map(it -> new Query(List.copyOf(it)))
+    public List<ClaimQuery> allQueries() {
+        return Lists.cartesianProduct(choicesByComponent).stream()
+                .<ClaimQuery>map(it -> new AssignmentQuery(List.copyOf(it)))
                 .toList();
     }
 
     private int currentVersion() {
-        int sum = claimInputs.version();
-        for (var each : abstractions.values()) {
-            sum += each.version();
+        int versionSum = claimInputs.inputsVersion();
+        for (var abstractionInputs : inputsByAbstraction.values()) {
+            versionSum += abstractionInputs.inputsVersion();
         }
-        return sum;
+        return versionSum;
     }
 
-    private final class Query implements ClaimQuery {
-        private final List<Choice> assignment;
+    private final class AssignmentQuery implements ClaimQuery {
+        private final List<ComponentChoice> assignment;
 
         /// The version of the inputs that the search knows.
         private int reportedVersion;
 
-        Query(List<Choice> assignment) {
+        AssignmentQuery(List<ComponentChoice> assignment) {
             this.assignment = assignment;
         }
 
@@ -136,24 +147,27 @@ public final class ClaimQueries {
 
         private List<Input> inputs(boolean onlyFieldsRead) {
             var inputs = new ArrayList<Input>();
-            int packets = 0;
+            int packetCount = 0;
             for (int i = 0; i < assignment.size(); i++) {
                 switch (assignment.get(i)) {
-                    case Choice.Part(var part) ->
-                            claimInputs.addInputs(i, part, false, onlyFieldsRead, inputs);
-                    case Choice.Sender(var message, int host) ->
-                            inputs.add(new Input.EachPacket(message, host, packets++));
+                    case ComponentChoice.StatePartChoice(var observedPart) ->
+                            claimInputs.addInputs(i, observedPart, false, onlyFieldsRead, inputs);
+                    case ComponentChoice.PacketSenderChoice(var messageType, int hostIndex) ->
+                            inputs.add(new Input.EachPacket(messageType, hostIndex, packetCount++));
                 }
             }
-            if (candidates != null) {
-                claimInputs.addInputs(assignment.size(), candidates, false, onlyFieldsRead, inputs);
+            if (witnessSource != null) {
+                claimInputs.addInputs(
+                        assignment.size(), witnessSource, false, onlyFieldsRead, inputs);
             }
-            abstractions.forEach((abstraction, abstractionInputs) -> {
-                var parts = abstraction.parts();
-                for (int i = 0; i < parts.size(); i++) {
-                    abstractionInputs.addInputs(i, parts.get(i), false, onlyFieldsRead, inputs);
-                    if (refinement != null) {
-                        abstractionInputs.addInputs(i, parts.get(i), true, onlyFieldsRead, inputs);
+            inputsByAbstraction.forEach((abstraction, abstractionInputs) -> {
+                var abstractionParts = abstraction.observedParts();
+                for (int i = 0; i < abstractionParts.size(); i++) {
+                    abstractionInputs.addInputs(
+                            i, abstractionParts.get(i), false, onlyFieldsRead, inputs);
+                    if (refinementTable != null) {
+                        abstractionInputs.addInputs(
+                                i, abstractionParts.get(i), true, onlyFieldsRead, inputs);
                     }
                 }
             });
@@ -161,15 +175,17 @@ public final class ClaimQueries {
         }
 
         @Override
-        public boolean fails(int[] before, int[] state, List<Packet<?>> packets) {
-            if (isNarrowed() && !trackReads(before, state, packets, false)) {
+        public boolean fails(int[] stateBefore, int[] stateVector, List<Packet<?>> packets) {
+            if (isNarrowed() && !trackReads(stateBefore, stateVector, packets, false)) {
                 return false;
             }
-            if (refinement != null) {
-                return !refinement.allows(before, state);
+            if (refinementTable != null) {
+                return !refinementTable.allowsStep(stateBefore, stateVector);
             }
             return evaluator
-                    .firstFailure(values(before, state, packets), witnesses(before, state))
+                    .firstFailure(
+                            componentValues(stateBefore, stateVector, packets),
+                            witnesses(stateBefore, stateVector))
                     .isPresent();
         }
 
@@ -182,8 +198,9 @@ public final class ClaimQueries {
         /// the arguments may combine values that never occur together.
         private boolean trackReads(
                 int[] before, int[] state, List<Packet<?>> packets, boolean isReachable) {
-            for (var each : abstractions.entrySet()) {
-                for (var vector : refinement == null ? List.of(state) : List.of(state, before)) {
+            for (var each : inputsByAbstraction.entrySet()) {
+                for (var vector :
+                        refinementTable == null ? List.of(state) : List.of(state, before)) {
                     each.getValue()
                             .track(
                                     isReachable,
@@ -194,43 +211,45 @@ public final class ClaimQueries {
                     }
                 }
             }
-            if (refinement == null) {
+            if (refinementTable == null) {
                 claimInputs.track(
                         isReachable,
                         tracker ->
-                                tracker.fails(
+                                tracker.instrumentedClaimFails(
                                         evaluator,
                                         templateIndices,
-                                        values(before, state, packets),
+                                        componentValues(before, state, packets),
                                         witnesses(before, state)));
             }
             return version() == reportedVersion;
         }
 
         private List<?> witnesses(int[] before, int[] state) {
-            return candidates == null
+            return witnessSource == null
                     ? List.of()
-                    : (List<?>) candidates.valueIn(before, state, tables);
+                    : (List<?>) witnessSource.valueInState(before, state, transitionTables);
         }
 
-        private List<List<?>> values(int[] before, int[] state, List<Packet<?>> packets) {
-            var values = new ArrayList<List<?>>(assignment.size());
-            int packet = 0;
+        private List<List<?>> componentValues(
+                int[] stateBefore, int[] stateVector, List<Packet<?>> packets) {
+            var componentValues = new ArrayList<List<?>>(assignment.size());
+            int packetIndex = 0;
             for (var choice : assignment) {
-                values.add(
+                componentValues.add(
                         List.of(
-                                choice instanceof Choice.Part(var part)
-                                        ? part.valueIn(before, state, tables)
-                                        : packets.get(packet++)));
+                                choice instanceof ComponentChoice.StatePartChoice(var observedPart)
+                                        ? observedPart.valueInState(
+                                                stateBefore, stateVector, transitionTables)
+                                        : packets.get(packetIndex++)));
             }
-            return values;
+            return componentValues;
         }
 
         @Override
         public boolean narrow() {
-            boolean anyInputsNarrowed = claimInputs.narrow();
-            for (var each : abstractions.values()) {
-                anyInputsNarrowed |= each.narrow();
+            boolean anyInputsNarrowed = claimInputs.narrowToFieldsRead();
+            for (var abstractionInputs : inputsByAbstraction.values()) {
+                anyInputsNarrowed |= abstractionInputs.narrowToFieldsRead();
             }
             return anyInputsNarrowed;
         }
@@ -238,14 +257,15 @@ public final class ClaimQueries {
         @Override
         public boolean isNarrowed() {
             return claimInputs.isNarrowed()
-                    || !abstractions.isEmpty()
-                            && abstractions.values().stream().anyMatch(ClaimInputs::isNarrowed);
+                    || !inputsByAbstraction.isEmpty()
+                            && inputsByAbstraction.values().stream()
+                                    .anyMatch(ClaimInputs::isNarrowed);
         }
 
         @Override
         public void widen() {
-            claimInputs.widen();
-            abstractions.values().forEach(ClaimInputs::widen);
+            claimInputs.stopTrackingReads();
+            inputsByAbstraction.values().forEach(ClaimInputs::stopTrackingReads);
         }
     }
 }

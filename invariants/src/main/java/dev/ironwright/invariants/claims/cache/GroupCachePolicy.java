@@ -2,10 +2,10 @@ package dev.ironwright.invariants.claims.cache;
 
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheSettings;
-import dev.ironwright.invariants.claims.ChangedPart;
 import dev.ironwright.invariants.claims.ClaimCache;
-import dev.ironwright.invariants.claims.HitRate;
+import dev.ironwright.invariants.claims.HitRateMonitor;
 import dev.ironwright.invariants.claims.ObservedPart;
+import dev.ironwright.invariants.claims.ObservedSlotChange;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class GroupCachePolicy {
 
     /// The number of evaluations after which read tracking is kept or abandoned.
-    private static final int TRIAL_EVALUATIONS = 1 << 11;
+    private static final int TRACKING_TRIAL_EVALUATIONS = 1 << 11;
 
     /// The ratio of lookups to evaluations above which the cache counts as effective.
     private static final int GOOD_HIT_RATIO = 64;
@@ -36,84 +36,100 @@ final class GroupCachePolicy {
     private static final int MIN_HIT_RATIO = 4;
 
     /// The number of entries at which the cache is cleared.
-    private static final int MAX_ENTRIES = 1 << 20;
+    private static final int MAX_CACHE_ENTRIES = 1 << 20;
 
     /// The longest state vector that is retained for replay.
     private static final int MAX_STATE_WIDTH = 1 << 12;
 
-    private final Tables tables;
-    private final List<ObservedPart> parts;
-    private final GroupTuples tuples;
-    private final CacheContext context;
-    private final List<Evaluation> evaluationsToReplay = new ArrayList<>();
-    private @Nullable GroupReadTracker activeTracker;
-    private boolean trackingRuledOut;
+    private final Tables transitionTables;
+    private final List<ObservedPart> observedParts;
+    private final ClaimGroupEvaluator groupBindings;
+    private final CacheContext cacheContext;
+    private final List<RecordedEvaluation> evaluationsToReplay = new ArrayList<>();
+    private @Nullable ClaimGroupReadTracker activeTracker;
+    private boolean isTrackingRuledOut;
     private final boolean readsPredecessor;
 
     /// The slots of the two values that the claims read; empty if they read more.
     private final int[] pairSlots;
 
     /// The number of cache misses at which read tracking is considered next.
-    private int trackingThreshold;
+    private int missesBeforeReadTracking;
 
     /// The number of leading slots of a state that the claims can read.
-    private final int slotsRead;
+    private final int readableSlotCount;
 
     private volatile boolean isCountingLookups;
-    private int evaluations;
-    private int lookups;
-    private final HitRate hitRate;
-    private volatile GroupResultCache cache;
+    private int evaluationCount;
+    private int lookupCount;
+    private final HitRateMonitor hitRate;
+    private volatile ClaimGroupResultCache cache;
 
     /// The arguments and result of a claim evaluation, retained for replay with read
     /// tracking.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Evaluation(
-            int partIndex, int element, int[] before, int[] state, boolean holds) {}
+    private record RecordedEvaluation(
+            int partIndex,
+            int elementId,
+            int[] stateBefore,
+            int[] stateVector,
+            boolean claimsHold) {}
 
-    /// @param parts the observed parts, followed by the source of witness candidates
+    /// @param observedParts the observed parts, followed by the source of witness candidates
 
     GroupCachePolicy(
-            Tables tables, List<ObservedPart> parts, GroupTuples tuples, CacheContext context) {
-        this.tables = tables;
-        this.parts = parts;
-        this.tuples = tuples;
-        this.context = context;
-        hitRate = new HitRate(tables.optimizations(), MIN_HIT_RATIO);
-        readsPredecessor = parts.stream().anyMatch(ChangedPart.class::isInstance);
-        trackingRuledOut =
-                !context.settings().uses(ClaimCache.READ_TRACKING)
-                        || tables.width() > MAX_STATE_WIDTH
-                        || parts.stream().mapToInt(GroupCachePolicy::slotCount).sum() < 2;
-        boolean readsChannels = parts.stream().anyMatch(part -> part.slots().isEmpty());
+            Tables transitionTables,
+            List<ObservedPart> observedParts,
+            ClaimGroupEvaluator groupBindings,
+            CacheContext cacheContext) {
+        this.transitionTables = transitionTables;
+        this.observedParts = observedParts;
+        this.groupBindings = groupBindings;
+        this.cacheContext = cacheContext;
+        hitRate = new HitRateMonitor(transitionTables.optimizations(), MIN_HIT_RATIO);
+        readsPredecessor = observedParts.stream().anyMatch(ObservedSlotChange.class::isInstance);
+        isTrackingRuledOut =
+                !cacheContext.settings().usesCache(ClaimCache.READ_TRACKING)
+                        || transitionTables.width() > MAX_STATE_WIDTH
+                        || observedParts.stream().mapToInt(GroupCachePolicy::slotCount).sum() < 2;
+        boolean readsChannels =
+                observedParts.stream()
+                        .anyMatch(observedPart -> observedPart.underlyingSlots().isEmpty());
         var slots =
-                parts.stream()
-                        .flatMap(part -> part.slots().stream())
+                observedParts.stream()
+                        .flatMap(observedPart -> observedPart.underlyingSlots().stream())
                         .mapToInt(ObservedPart.SlotRef::slot)
                         .toArray();
-        boolean isPair =
+        boolean readsExactlyTwoSlots =
                 !readsChannels
                         && slots.length == 2
-                        && IntStream.of(slots).allMatch(slot -> slot <= tables.ghostSlot());
-        trackingThreshold = context.settings().trackingThreshold();
+                        && IntStream.of(slots)
+                                .allMatch(slot -> slot <= transitionTables.ghostSlot());
+        missesBeforeReadTracking = cacheContext.settings().missesBeforeReadTracking();
         pairSlots =
-                isPair && trackingThreshold == CacheSettings.DEFAULT_TRACKING_THRESHOLD
+                readsExactlyTwoSlots
+                                && missesBeforeReadTracking
+                                        == CacheSettings.DEFAULT_MISSES_BEFORE_TRACKING
                         ? slots
                         : new int[0];
-        slotsRead = readsChannels ? tables.width() : tables.firstChannelSlot();
-        cache = newCacheByValues();
+        readableSlotCount =
+                readsChannels ? transitionTables.width() : transitionTables.firstChannelSlot();
+        cache = newWholeValueCache();
     }
 
-    private static int slotCount(ObservedPart part) {
-        return Math.max(1, part.slots().size());
+    private static int slotCount(ObservedPart observedPart) {
+        return Math.max(1, observedPart.underlyingSlots().size());
     }
 
-    private GroupResultCache newCacheByValues() {
-        return new GroupResultCache(
-                tables, parts.stream().<ClaimCacheKey>map(ClaimCacheKey.ByValue::new).toList());
+    private ClaimGroupResultCache newWholeValueCache() {
+        return new ClaimGroupResultCache(
+                transitionTables,
+                observedParts.stream()
+                        .<ClaimCacheKey>map(ClaimCacheKey.WholeValueKey::new)
+                        .toList());
     }
 
-    GroupResultCache cache() {
+    ClaimGroupResultCache cache() {
         return cache;
     }
 
@@ -126,54 +142,62 @@ final class GroupCachePolicy {
     void countLookup() {
         hitRate.countLookup();
         if (isCountingLookups) {
-            lookups++;
+            lookupCount++;
         }
     }
 
     /// Returns true if the cache misses too often, and read tracking does not help.
-    boolean isUseless() {
-        return hitRate.isLow();
+    boolean isCacheUseless() {
+        return hitRate.shouldBypassCache();
     }
 
-    private void startCounting() {
-        evaluations = 0;
-        lookups = 0;
+    private void startCountingLookups() {
+        evaluationCount = 0;
+        lookupCount = 0;
         isCountingLookups = true;
     }
 
     /// Records an evaluation after a cache miss.
-    void recordEvaluation(int partIndex, int element, int[] before, int[] state, boolean holds) {
-        assert Thread.holdsLock(tables);
-        evaluations++;
+    void recordEvaluation(
+            int partIndex,
+            int elementId,
+            int[] stateBefore,
+            int[] stateVector,
+            boolean claimsHold) {
+        assert Thread.holdsLock(transitionTables);
+        evaluationCount++;
         if (activeTracker != null) {
-            reviewTracking(activeTracker);
-        } else if (!trackingRuledOut) {
-            var stateCopy = Arrays.copyOf(state, slotsRead);
+            reviewReadTracking(activeTracker);
+        } else if (!isTrackingRuledOut) {
+            var stateCopy = Arrays.copyOf(stateVector, readableSlotCount);
             evaluationsToReplay.add(
-                    new Evaluation(
+                    new RecordedEvaluation(
                             partIndex,
-                            element,
-                            readsPredecessor ? Arrays.copyOf(before, slotsRead) : stateCopy,
+                            elementId,
+                            readsPredecessor
+                                    ? Arrays.copyOf(stateBefore, readableSlotCount)
+                                    : stateCopy,
                             stateCopy,
-                            holds));
-            if (evaluationsToReplay.size() == trackingThreshold / 2 && hasFewPairs()) {
-                trackingThreshold *= 2;
-            } else if (evaluationsToReplay.size() == trackingThreshold / 2) {
-                startCounting();
-            } else if (evaluationsToReplay.size() >= trackingThreshold) {
+                            claimsHold));
+            if (evaluationsToReplay.size() == missesBeforeReadTracking / 2 && hasFewValuePairs()) {
+                missesBeforeReadTracking *= 2;
+            } else if (evaluationsToReplay.size() == missesBeforeReadTracking / 2) {
+                startCountingLookups();
+            } else if (evaluationsToReplay.size() >= missesBeforeReadTracking) {
                 startTrackingIfUseful();
             }
-        } else if (!tuples.hasListener()) {
+        } else if (!groupBindings.hasBindingListener()) {
             hitRate.countMiss();
         }
-        if (cache.size() >= tables.optimizations().threshold(MAX_ENTRIES, 32)) {
-            cache = new GroupResultCache(tables, cache.keys());
+        if (cache.size() >= transitionTables.optimizations().threshold(MAX_CACHE_ENTRIES, 32)) {
+            cache = new ClaimGroupResultCache(transitionTables, cache.keyFunctions());
         }
     }
 
-    private boolean hasFewPairs() {
+    private boolean hasFewValuePairs() {
         return pairSlots.length == 2
-                && (long) tables.values(pairSlots[0]).size() * tables.values(pairSlots[1]).size()
+                && (long) transitionTables.values(pairSlots[0]).size()
+                                * transitionTables.values(pairSlots[1]).size()
                         <= MAX_UNTRACKED_PAIRS;
     }
 
@@ -182,24 +206,30 @@ final class GroupCachePolicy {
     /// to observe every evaluation.
     private void startTrackingIfUseful() {
         isCountingLookups = false;
-        trackingRuledOut =
-                tuples.hasListener()
-                        || lookups > GOOD_HIT_RATIO * evaluations
-                                && !tables.optimizations().isEager();
-        if (!trackingRuledOut) {
-            var tracker = new GroupReadTracker(tables, context.instrumentedClaims(), parts);
-            for (var it : evaluationsToReplay) {
-                boolean holds =
-                        tuples.replayWithTracking(
-                                tracker, it.partIndex, it.element, it.before, it.state);
-                tracker.abandonUnless(holds == it.holds);
+        isTrackingRuledOut =
+                groupBindings.hasBindingListener()
+                        || lookupCount > GOOD_HIT_RATIO * evaluationCount
+                                && !transitionTables.optimizations().isEager();
+        if (!isTrackingRuledOut) {
+            var tracker =
+                    new ClaimGroupReadTracker(
+                            transitionTables, cacheContext.instrumentedClaims(), observedParts);
+            for (var recordedEvaluation : evaluationsToReplay) {
+                boolean claimsHold =
+                        groupBindings.replayWithTracking(
+                                tracker,
+                                recordedEvaluation.partIndex,
+                                recordedEvaluation.elementId,
+                                recordedEvaluation.stateBefore,
+                                recordedEvaluation.stateVector);
+                tracker.abandonTrackingUnless(claimsHold == recordedEvaluation.claimsHold);
             }
             activeTracker = tracker;
-            if (tracker.isUsable()) {
-                replaceCache(new GroupResultCache(tables, tracker.keys()));
+            if (tracker.isTrackingValid()) {
+                replaceCache(new ClaimGroupResultCache(transitionTables, tracker.cacheKeys()));
             }
-            startCounting();
-            reviewTracking(tracker);
+            startCountingLookups();
+            reviewReadTracking(tracker);
         }
         evaluationsToReplay.clear();
     }
@@ -207,30 +237,33 @@ final class GroupCachePolicy {
     /// Replaces the result cache if a claim has read a field that the cache keys do not
     /// include. Reverts to keys over entire values if field-read tracking has failed or has
     /// not raised the hit rate.
-    private void reviewTracking(GroupReadTracker tracker) {
+    private void reviewReadTracking(ClaimGroupReadTracker tracker) {
         if (isCountingLookups
-                && evaluations == tables.optimizations().threshold(TRIAL_EVALUATIONS, 64)) {
+                && evaluationCount
+                        == transitionTables
+                                .optimizations()
+                                .threshold(TRACKING_TRIAL_EVALUATIONS, 64)) {
             isCountingLookups = false;
-            trackingRuledOut = lookups < GOOD_HIT_RATIO / 2 * evaluations;
+            isTrackingRuledOut = lookupCount < GOOD_HIT_RATIO / 2 * evaluationCount;
         }
-        if (trackingRuledOut || !tracker.isUsable()) {
-            trackingRuledOut = true;
+        if (isTrackingRuledOut || !tracker.isTrackingValid()) {
+            isTrackingRuledOut = true;
             isCountingLookups = false;
             activeTracker = null;
-            tuples.stopTracking();
-            replaceCache(newCacheByValues());
-        } else if (!tracker.isCoveredBy(cache.keys())) {
-            replaceCache(new GroupResultCache(tables, tracker.keys()));
+            groupBindings.stopReadTracking();
+            replaceCache(newWholeValueCache());
+        } else if (!tracker.areReadsCoveredBy(cache.keyFunctions())) {
+            replaceCache(new ClaimGroupResultCache(transitionTables, tracker.cacheKeys()));
         }
         assert activeTracker == null
-                        ? !cache.keyedByReads()
-                        : activeTracker.isCoveredBy(cache.keys())
+                        ? !cache.isKeyedByFieldsRead()
+                        : activeTracker.areReadsCoveredBy(cache.keyFunctions())
                 : "the cache keys omit a field that a claim has read";
     }
 
-    private void replaceCache(GroupResultCache newCache) {
-        assert Thread.holdsLock(tables);
+    private void replaceCache(ClaimGroupResultCache newCache) {
+        assert Thread.holdsLock(transitionTables);
         cache = newCache;
-        context.keysChanged();
+        cacheContext.incrementKeyVersion();
     }
 }

@@ -15,23 +15,24 @@ import java.util.Map;
 /// Instrumented copies of a model's claims that record the fields they read.
 final class InstrumentedClaims {
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final ReadTracker readTracker;
-    private final Map<ClaimEvaluator, ClaimEvaluator> copies = new HashMap<>();
+    private final Map<ClaimEvaluator, ClaimEvaluator> instrumentedEvaluators = new HashMap<>();
     private final Map<ProjectionKey, SlotProjection> projections = new HashMap<>();
 
-    private record ProjectionKey(int slot, ReadSet read) {}
+    private record ProjectionKey(int slot, ReadSet readSet) {}
 
-    InstrumentedClaims(Tables tables) {
-        this.tables = tables;
-        readTracker = new ReadTracker(tables.instance().model().type());
+    InstrumentedClaims(Tables transitionTables) {
+        this.transitionTables = transitionTables;
+        readTracker = new ReadTracker(transitionTables.instance().model().type());
     }
 
     /// Returns the projection of a slot's values onto the given fields.
-    SlotProjection projection(int slot, ReadSet read) {
-        assert Thread.holdsLock(tables);
+    SlotProjection projection(int slot, ReadSet readSet) {
+        assert Thread.holdsLock(transitionTables);
         return projections.computeIfAbsent(
-                new ProjectionKey(slot, read), it -> new SlotProjection(tables, it.slot, it.read));
+                new ProjectionKey(slot, readSet),
+                it -> new SlotProjection(transitionTables, it.slot, it.readSet));
     }
 
     ReadTracker readTracker() {
@@ -39,20 +40,24 @@ final class InstrumentedClaims {
     }
 
     /// Returns an evaluator for the instrumented copy of the same claim.
-    ClaimEvaluator copyOf(ClaimEvaluator evaluator) {
-        assert Thread.holdsLock(tables);
-        return copies.computeIfAbsent(evaluator, this::copy);
+    ClaimEvaluator instrumentedCopyOf(ClaimEvaluator evaluator) {
+        assert Thread.holdsLock(transitionTables);
+        return instrumentedEvaluators.computeIfAbsent(evaluator, this::createInstrumentedCopy);
     }
 
-    private ClaimEvaluator copy(ClaimEvaluator evaluator) {
-        var type = evaluator.type();
-        if (type.is(Linearizable.class)) {
+    private ClaimEvaluator createInstrumentedCopy(ClaimEvaluator evaluator) {
+        var claimType = evaluator.claimType();
+        if (claimType.is(Linearizable.class)) {
             throw new IllegalArgumentException(
-                    "read tracking does not support the linearizability claim " + type.name());
+                    "read tracking does not support the linearizability claim " + claimType.name());
         }
-        var record = readTracker.copyOf(type.record()).asSubclass(Claim.class);
-        var domains = evaluator.domains().stream().<List<?>>map(readTracker::copies).toList();
+        var instrumentedClass =
+                readTracker.instrumentedCopyOf(claimType.record()).asSubclass(Claim.class);
+        var quantifierDomains =
+                evaluator.domains().stream().<List<?>>map(readTracker::untrackedCopies).toList();
         return new ClaimEvaluator(
-                tables, new ClaimType(record, type.components(), type.witness()), domains);
+                transitionTables,
+                new ClaimType(instrumentedClass, claimType.components(), claimType.witness()),
+                quantifierDomains);
     }
 }

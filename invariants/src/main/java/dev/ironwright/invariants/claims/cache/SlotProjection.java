@@ -15,47 +15,53 @@ import java.util.function.IntUnaryOperator;
 /// agree in those fields get the same id.
 final class SlotProjection implements IntUnaryOperator {
 
-    private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
-    private static final int UNKNOWN = -1;
+    private static final VarHandle INT_ARRAY_HANDLE =
+            MethodHandles.arrayElementVarHandle(int[].class);
+    private static final int UNKNOWN_ID = -1;
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final StateEquivalence equivalence;
     private final int slot;
     private final ReadSet readSet;
-    private final Map<Object, Integer> ids = new HashMap<>();
+    private final Map<Object, Integer> idsByProjection = new HashMap<>();
 
     /// For each value, the id of its projection plus 1, or 0 if not yet computed.
-    private volatile int[] idsByValue = new int[16];
+    private volatile int[] projectionIdByValueId = new int[16];
 
-    SlotProjection(Tables tables, int slot, ReadSet readSet) {
-        this.tables = tables;
-        equivalence = StateEquivalence.of(tables.instance().model());
+    SlotProjection(Tables transitionTables, int slot, ReadSet readSet) {
+        this.transitionTables = transitionTables;
+        equivalence = StateEquivalence.of(transitionTables.instance().model());
         this.slot = slot;
         this.readSet = readSet;
     }
 
-    ReadSet read() {
+    ReadSet readSet() {
         return readSet;
     }
 
     /// Returns true if the values behind two ids are equal, which different states can be.
-    boolean haveEqualValues(int firstId, int secondId) {
-        return firstId == secondId
-                || equivalence.hasDistinguished()
-                        && tables.value(slot, firstId).equals(tables.value(slot, secondId));
+    boolean haveEqualValues(int firstValueId, int secondValueId) {
+        return firstValueId == secondValueId
+                || equivalence.hasSplitEqualValues()
+                        && transitionTables
+                                .value(slot, firstValueId)
+                                .equals(transitionTables.value(slot, secondValueId));
     }
 
     /// Returns true if two values have the same projection.
-    boolean haveSameProjection(int firstId, int secondId) {
-        return firstId == secondId || projectionId(firstId) == projectionId(secondId);
+    boolean haveSameProjection(int firstValueId, int secondValueId) {
+        return firstValueId == secondValueId
+                || projectionId(firstValueId) == projectionId(secondValueId);
     }
 
     /// Returns the id of a value's projection.
     int projectionId(int valueId) {
-        var cachedIds = idsByValue;
-        int id =
-                valueId < cachedIds.length ? (int) IDS.getAcquire(cachedIds, valueId) - 1 : UNKNOWN;
-        return id == UNKNOWN ? project(valueId) : id;
+        var cachedIds = projectionIdByValueId;
+        int projectionId =
+                valueId < cachedIds.length
+                        ? (int) INT_ARRAY_HANDLE.getAcquire(cachedIds, valueId) - 1
+                        : UNKNOWN_ID;
+        return projectionId == UNKNOWN_ID ? computeProjectionId(valueId) : projectionId;
     }
 
     @Override
@@ -63,16 +69,21 @@ final class SlotProjection implements IntUnaryOperator {
         return projectionId(valueId);
     }
 
-    private int project(int valueId) {
-        synchronized (tables) {
-            var fields = readSet.of(tables.value(slot, valueId));
-            int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(fields), _ -> ids.size());
-            if (valueId >= idsByValue.length) {
-                idsByValue =
-                        Arrays.copyOf(idsByValue, Math.max(2 * idsByValue.length, valueId + 1));
+    private int computeProjectionId(int valueId) {
+        synchronized (transitionTables) {
+            var projectedFields = readSet.project(transitionTables.value(slot, valueId));
+            int projectionId =
+                    idsByProjection.computeIfAbsent(
+                            StateEquivalence.STRICT_EQUIVALENCE.wrap(projectedFields),
+                            _ -> idsByProjection.size());
+            if (valueId >= projectionIdByValueId.length) {
+                projectionIdByValueId =
+                        Arrays.copyOf(
+                                projectionIdByValueId,
+                                Math.max(2 * projectionIdByValueId.length, valueId + 1));
             }
-            IDS.setRelease(idsByValue, valueId, id + 1);
-            return id;
+            INT_ARRAY_HANDLE.setRelease(projectionIdByValueId, valueId, projectionId + 1);
+            return projectionId;
         }
     }
 }

@@ -1,7 +1,7 @@
 /// Checks claims incrementally, and caches their results by the ids of the values that they
 /// read.
 ///
-/// [ClaimTable] is the entry point for one claim or a conjunction, and [StepCache] for
+/// [CachedClaimChecker] is the entry point for one claim or a conjunction, and [StepClaimCache] for
 /// transitions.
 @NullMarked
 package dev.ironwright.invariants.claims.cache;

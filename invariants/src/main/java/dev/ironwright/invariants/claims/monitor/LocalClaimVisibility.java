@@ -28,49 +28,54 @@ import java.util.stream.IntStream;
 /// of a role that they read is visible.
 final class LocalClaimVisibility implements ClaimVisibility {
 
-    private final LocalGraph graph;
+    private final LocalGraph localGraph;
     private final List<ClaimType> claims;
     private final List<HostClaim> hostClaims = new ArrayList<>();
-    private final List<ClaimType> otherClaims = new ArrayList<>();
-    private final Map<Row, BitSet> violations = new ConcurrentHashMap<>();
+    private final List<ClaimType> nonHostClaims = new ArrayList<>();
+    private final Map<HostPairKey, BitSet> violatingStateCache = new ConcurrentHashMap<>();
 
     /// A claim that quantifies over one or two hosts and no other part of the state.
-    private record HostClaim(ClaimType type, ClaimEvaluator evaluator) {
+    private record HostClaim(ClaimType claimType, ClaimEvaluator evaluator) {
 
-        List<Class<?>> roles() {
-            return evaluator.stateComponents().stream()
-                    .<Class<?>>map(i -> roleOf(type.components().get(i)).orElseThrow())
+        List<Class<?>> roleClasses() {
+            return evaluator.stateComponentIndices().stream()
+                    .<Class<?>>map(i -> roleOf(claimType.components().get(i)).orElseThrow())
                     .toList();
         }
     }
 
-    /// A cache key: one component of a claim is bound to `host` in `state`, and the other
-    /// component to the host `otherHost`.
-    private record Row(HostClaim claim, int component, int host, int state, int otherHost) {}
+    /// A cache key: one component of a claim is bound to `hostIndex` in `localStateId`, and the
+    /// other component to the host `otherHostIndex`.
+    private record HostPairKey(
+            HostClaim claim,
+            int componentIndex,
+            int hostIndex,
+            int localStateId,
+            int otherHostIndex) {}
 
-    LocalClaimVisibility(Tables tables, LocalGraph graph) {
-        this.graph = graph;
-        claims = tables.instance().model().claims();
+    LocalClaimVisibility(Tables transitionTables, LocalGraph localGraph) {
+        this.localGraph = localGraph;
+        claims = transitionTables.instance().model().claims();
         for (var claim : claims) {
             if (claim.is(Invariant.class) || claim.is(Reachable.class)) {
-                var evaluator = new ClaimEvaluator(tables, claim);
-                int hosts = evaluator.stateComponents().size();
-                if ((hosts == 1 || hosts == 2)
-                        && evaluator.stateComponents().stream()
+                var evaluator = new ClaimEvaluator(transitionTables, claim);
+                int hostCount = evaluator.stateComponentIndices().size();
+                if ((hostCount == 1 || hostCount == 2)
+                        && evaluator.stateComponentIndices().stream()
                                 .allMatch(i -> roleOf(claim.components().get(i)).isPresent())) {
                     hostClaims.add(new HostClaim(claim, evaluator));
                 } else {
-                    otherClaims.add(claim);
+                    nonHostClaims.add(claim);
                 }
             } else if (claim.is(Witnessed.class)) {
-                otherClaims.add(claim);
+                nonHostClaims.add(claim);
             }
         }
     }
 
-    private static Optional<Class<?>> roleOf(Component component) {
-        return component instanceof Component.Hosts(var state)
-                ? Optional.of(state)
+    private static Optional<Class<?>> roleOf(Component claimComponent) {
+        return claimComponent instanceof Component.Hosts(var stateClass)
+                ? Optional.of(stateClass)
                 : Optional.empty();
     }
 
@@ -80,46 +85,66 @@ final class LocalClaimVisibility implements ClaimVisibility {
     }
 
     @Override
-    public boolean keeps(int host, int before, int after) {
-        return otherClaims.stream().noneMatch(claim -> reads(claim, host))
-                && hostClaims.stream().allMatch(claim -> keeps(claim, host, before, after));
+    public boolean keeps(int hostIndex, int sourceStateId, int targetStateId) {
+        return nonHostClaims.stream().noneMatch(claim -> readsHostState(claim, hostIndex))
+                && hostClaims.stream()
+                        .allMatch(claim ->
+                                isStepInvisible(claim, hostIndex, sourceStateId, targetStateId));
     }
 
-    private boolean reads(ClaimType claim, int host) {
-        return claim.components().stream().anyMatch(each -> reads(each, host))
-                || claim.witness().filter(each -> reads(each, host)).isPresent();
+    private boolean readsHostState(ClaimType claim, int hostIndex) {
+        return claim.components().stream()
+                        .anyMatch(claimComponent -> readsHostState(claimComponent, hostIndex))
+                || claim.witness()
+                        .filter(claimComponent -> readsHostState(claimComponent, hostIndex))
+                        .isPresent();
     }
 
-    private boolean reads(Component component, int host) {
-        return switch (component) {
-            case Component.Hosts(var state) -> hasRole(state, host);
-            case Component.AllHosts(var state) -> hasRole(state, host);
-            case Component.Changes(var state) -> hasRole(state, host);
-            case Component.Abstraction(var _, var refinement) -> reads(refinement, host);
+    private boolean readsHostState(Component claimComponent, int hostIndex) {
+        return switch (claimComponent) {
+            case Component.Hosts(var stateClass) -> hasRole(stateClass, hostIndex);
+            case Component.AllHosts(var stateClass) -> hasRole(stateClass, hostIndex);
+            case Component.Changes(var stateClass) -> hasRole(stateClass, hostIndex);
+            case Component.Abstraction(var _, var refinement) ->
+                    readsHostState(refinement, hostIndex);
             case Component.OfState _, Component.TheBounds _, Component.Values _ -> false;
         };
     }
 
-    private boolean hasRole(Class<?> role, int host) {
-        return graph.states(host) > 0 && role.isInstance(graph.state(host, 0));
+    private boolean hasRole(Class<?> roleClass, int hostIndex) {
+        return localGraph.states(hostIndex) > 0
+                && roleClass.isInstance(localGraph.state(hostIndex, 0));
     }
 
-    private boolean keeps(HostClaim claim, int host, int before, int after) {
-        var roles = claim.roles();
-        for (int i = 0; i < roles.size(); i++) {
-            if (hasRole(roles.get(i), host)) {
-                int component = i;
-                var otherHosts =
-                        roles.size() == 1
-                                ? IntStream.of(host)
-                                : IntStream.range(0, graph.hosts())
-                                        .filter(otherHost ->
-                                                hasRole(roles.get(1 - component), otherHost));
-                if (!otherHosts.allMatch(
-                        otherHost ->
+    private boolean isStepInvisible(
+            HostClaim claim, int hostIndex, int sourceStateId, int targetStateId) {
+        var roleClasses = claim.roleClasses();
+        for (int i = 0; i < roleClasses.size(); i++) {
+            if (hasRole(roleClasses.get(i), hostIndex)) {
+                int componentIndex = i;
+                var otherHostIndices =
+                        roleClasses.size() == 1
+                                ? IntStream.of(hostIndex)
+                                : IntStream.range(0, localGraph.hosts())
+                                        .filter(otherHostIndex ->
+                                                hasRole(
+                                                        roleClasses.get(1 - componentIndex),
+                                                        otherHostIndex));
+                if (!otherHostIndices.allMatch(
+                        otherHostIndex ->
                                 preservesViolations(
-                                        new Row(claim, component, host, before, otherHost),
-                                        new Row(claim, component, host, after, otherHost)))) {
+                                        new HostPairKey(
+                                                claim,
+                                                componentIndex,
+                                                hostIndex,
+                                                sourceStateId,
+                                                otherHostIndex),
+                                        new HostPairKey(
+                                                claim,
+                                                componentIndex,
+                                                hostIndex,
+                                                targetStateId,
+                                                otherHostIndex)))) {
                     return false;
                 }
             }
@@ -127,52 +152,62 @@ final class LocalClaimVisibility implements ClaimVisibility {
         return true;
     }
 
-    private boolean preservesViolations(Row before, Row after) {
-        var violationsBefore = violatingStates(before);
+    private boolean preservesViolations(HostPairKey pairBefore, HostPairKey pairAfter) {
+        var violationsBefore = violatingStates(pairBefore);
         if (violationsBefore.isEmpty()) {
             return true;
         }
-        var violationsAfter = violatingStates(after);
-        boolean isSameHost = before.host == before.otherHost;
+        var violationsAfter = violatingStates(pairAfter);
+        boolean isSameHost = pairBefore.hostIndex == pairBefore.otherHostIndex;
         return isSameHost
-                ? !violationsBefore.get(before.state) || violationsAfter.get(after.state)
+                ? !violationsBefore.get(pairBefore.localStateId)
+                        || violationsAfter.get(pairAfter.localStateId)
                 : violationsBefore.stream().allMatch(violationsAfter::get);
     }
 
     /// For a claim over two hosts with the first host's state fixed, returns the local states
     /// of the second host that violate the claim. The result is cached.
-    private BitSet violatingStates(Row hostPair) {
-        return violations.computeIfAbsent(hostPair, this::evaluate);
+    private BitSet violatingStates(HostPairKey hostPair) {
+        return violatingStateCache.computeIfAbsent(hostPair, this::computeViolatingStates);
     }
 
-    private BitSet evaluate(Row hostPair) {
-        var states = new BitSet();
-        boolean isSameHost = hostPair.host == hostPair.otherHost;
-        var fixedHost = locatedState(hostPair.host, hostPair.state);
+    private BitSet computeViolatingStates(HostPairKey hostPair) {
+        var violatingStateIds = new BitSet();
+        boolean isSameHost = hostPair.hostIndex == hostPair.otherHostIndex;
+        var fixedHostState = hostStateWithId(hostPair.hostIndex, hostPair.localStateId);
         if (isSameHost) {
-            states.set(hostPair.state, fails(hostPair, fixedHost, fixedHost));
-            return states;
+            violatingStateIds.set(
+                    hostPair.localStateId, claimFails(hostPair, fixedHostState, fixedHostState));
+            return violatingStateIds;
         }
-        for (int state = 0; state < graph.states(hostPair.otherHost); state++) {
-            states.set(state, fails(hostPair, fixedHost, locatedState(hostPair.otherHost, state)));
+        for (int localStateId = 0;
+                localStateId < localGraph.states(hostPair.otherHostIndex);
+                localStateId++) {
+            violatingStateIds.set(
+                    localStateId,
+                    claimFails(
+                            hostPair,
+                            fixedHostState,
+                            hostStateWithId(hostPair.otherHostIndex, localStateId)));
         }
-        return states;
+        return violatingStateIds;
     }
 
-    private At<?> locatedState(int host, int state) {
-        return new At<>(graph.id(host), graph.state(host, state));
+    private At<?> hostStateWithId(int hostIndex, int localStateId) {
+        return new At<>(localGraph.id(hostIndex), localGraph.state(hostIndex, localStateId));
     }
 
     /// Returns true if the claim fails for these two hosts. A claim that throws counts as
     /// failing, so that partial-order reduction preserves the error.
-    private boolean fails(Row hostPair, At<?> fixedHost, At<?> otherHost) {
+    private boolean claimFails(HostPairKey hostPair, At<?> fixedHostState, At<?> otherHostState) {
         var evaluator = hostPair.claim.evaluator;
-        var values = new ArrayList<List<?>>();
-        for (int i = 0; i < evaluator.stateComponents().size(); i++) {
-            values.add(List.of(i == hostPair.component ? fixedHost : otherHost));
+        var valuesByComponent = new ArrayList<List<?>>();
+        for (int i = 0; i < evaluator.stateComponentIndices().size(); i++) {
+            valuesByComponent.add(
+                    List.of(i == hostPair.componentIndex ? fixedHostState : otherHostState));
         }
         try {
-            return evaluator.firstFailure(values, List.of()).isPresent();
+            return evaluator.firstFailure(valuesByComponent, List.of()).isPresent();
         } catch (MistakeException _) {
             return true;
         }

@@ -1,4 +1,4 @@
-/// Connects the claim caches to a search, which calls [Claims] for each new state and
+/// Connects the claim caches to a search, which calls [ClaimMonitor] for each new state and
 /// transition.
 @NullMarked
 package dev.ironwright.invariants.claims.monitor;

@@ -19,57 +19,61 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// A claim over packets that a [PacketCheck] can check, with the role of each state-dependent
+/// A claim over packets that a [PacketClaimCheck] can check, with the role of each state-dependent
 /// component. Positions count only those components.
 ///
 /// @param packetPositions the positions of the `Packet` components
-/// @param setPosition the position of the `Packets` component, or -1
-/// @param subjectPosition the position of the one other component, or -1
+/// @param packetSetPosition the position of the `Packets` component, or -1
+/// @param pairedPartPosition the position of the one other component, or -1
 public record PacketClaim(
         ClaimEvaluator evaluator,
         List<Component> components,
         List<Integer> packetPositions,
-        int setPosition,
-        int subjectPosition) {
+        int packetSetPosition,
+        int pairedPartPosition) {
 
     /// Returns the roles of a claim's components, or empty if it has another form.
-    public static Optional<PacketClaim> of(ClaimEvaluator evaluator) {
-        var type = evaluator.type();
-        var components = evaluator.stateComponents().stream().map(type.components()::get).toList();
-        var packetPositions = positions(components, Component.Packets.class::isInstance);
-        var setPositions = positions(components, Component.AllPackets.class::isInstance);
-        var subjectPositions = positions(components, PacketClaim::isSubject);
-        boolean isSupported =
+    public static Optional<PacketClaim> createIfSupported(ClaimEvaluator evaluator) {
+        var claimType = evaluator.claimType();
+        var components =
+                evaluator.stateComponentIndices().stream()
+                        .map(claimType.components()::get)
+                        .toList();
+        var packetPositions = positionsMatching(components, Component.Packets.class::isInstance);
+        var packetSetPositions =
+                positionsMatching(components, Component.AllPackets.class::isInstance);
+        var pairedPartPositions = positionsMatching(components, PacketClaim::isPairableComponent);
+        boolean hasSupportedForm =
                 packetPositions.size() == 2
                         ? components.size() == 2
                         : packetPositions.size() <= 1
-                                && setPositions.size() <= 1
-                                && subjectPositions.size() <= 1
-                                && packetPositions.size() + setPositions.size() > 0
+                                && packetSetPositions.size() <= 1
+                                && pairedPartPositions.size() <= 1
+                                && packetPositions.size() + packetSetPositions.size() > 0
                                 && packetPositions.size()
-                                                + setPositions.size()
-                                                + subjectPositions.size()
+                                                + packetSetPositions.size()
+                                                + pairedPartPositions.size()
                                         == components.size();
         boolean isStateClaim =
-                type.is(Invariant.class)
-                        || type.is(Constraint.class)
-                        || type.is(Reachable.class)
-                        || type.is(Final.class);
-        return isSupported
+                claimType.is(Invariant.class)
+                        || claimType.is(Constraint.class)
+                        || claimType.is(Reachable.class)
+                        || claimType.is(Final.class);
+        return hasSupportedForm
                         && isStateClaim
-                        && type.witness().isEmpty()
-                        && !type.is(StepInvariant.class)
+                        && claimType.witness().isEmpty()
+                        && !claimType.is(StepInvariant.class)
                 ? Optional.of(
                         new PacketClaim(
                                 evaluator,
                                 components,
                                 packetPositions,
-                                firstPositionOrNone(setPositions),
-                                firstPositionOrNone(subjectPositions)))
+                                firstPositionOrNone(packetSetPositions),
+                                firstPositionOrNone(pairedPartPositions)))
                 : Optional.empty();
     }
 
-    private static boolean isSubject(Component component) {
+    private static boolean isPairableComponent(Component component) {
         return component instanceof Component.Hosts
                 || component instanceof Component.SharedVariables
                 || component instanceof Component.GhostVariables
@@ -77,7 +81,7 @@ public record PacketClaim(
                 || component instanceof Component.Abstraction;
     }
 
-    private static List<Integer> positions(
+    private static List<Integer> positionsMatching(
             List<Component> components, Predicate<Component> filter) {
         return IntStream.range(0, components.size())
                 .filter(i -> filter.test(components.get(i)))
@@ -89,57 +93,59 @@ public record PacketClaim(
         return positions.isEmpty() ? -1 : positions.getFirst();
     }
 
-    /// Returns true if the `i`-th `Packet` component ranges over this packet.
-    boolean accepts(int i, Packet<?> packet) {
-        return ((Component.Packets) components.get(packetPositions.get(i)))
+    /// Returns true if the `packetComponentIndex`-th `Packet` component ranges over this packet.
+    boolean componentAccepts(int packetComponentIndex, Packet<?> packet) {
+        return ((Component.Packets) components.get(packetPositions.get(packetComponentIndex)))
                 .message()
                 .isInstance(packet.message());
     }
 
     /// Returns true if the claim may need the id of a channel's content.
-    public boolean readsContents() {
-        return setPosition >= 0
-                || subjectPosition >= 0
-                        && components.get(subjectPosition) instanceof Component.Abstraction;
+    public boolean readsChannelContentIds() {
+        return packetSetPosition >= 0
+                || pairedPartPosition >= 0
+                        && components.get(pairedPartPosition) instanceof Component.Abstraction;
     }
 
     /// Returns the message type of the `Packets` component.
-    Class<?> setType() {
-        return ((Component.AllPackets) components.get(setPosition)).message();
+    Class<?> packetSetMessageType() {
+        return ((Component.AllPackets) components.get(packetSetPosition)).message();
     }
 
     /// Evaluates the tuples with these values. A value is null if the claim has no such
     /// component.
-    public boolean holds(
-            @Nullable Object subjectValue,
+    public boolean holdsForValues(
+            @Nullable Object pairedValue,
             @Nullable Packet<?> packet,
             @Nullable Packets<?> allPackets) {
-        if (packet != null && !accepts(0, packet)) {
+        if (packet != null && !componentAccepts(0, packet)) {
             return true;
         }
-        var values = new ArrayList<List<?>>(components.size());
+        var valuesByComponent = new ArrayList<List<?>>(components.size());
         for (int i = 0; i < components.size(); i++) {
-            values.add(
+            valuesByComponent.add(
                     List.of(
                             Objects.requireNonNull(
-                                    i == subjectPosition
-                                            ? subjectValue
-                                            : i == setPosition ? allPackets : packet)));
+                                    i == pairedPartPosition
+                                            ? pairedValue
+                                            : i == packetSetPosition ? allPackets : packet)));
         }
-        return evaluator.firstFailure(values, List.of()).isEmpty();
+        return evaluator.firstFailure(valuesByComponent, List.of()).isEmpty();
     }
 
     /// Evaluates a claim over two packets in both orders.
     @SuppressWarnings("ReferenceEquality")
-    boolean holdsForPair(Packet<?> one, Packet<?> other) {
-        return holdsInOrder(one, other) && (one == other || holdsInOrder(other, one));
+    boolean holdsForPair(Packet<?> firstPacket, Packet<?> secondPacket) {
+        return holdsForOrderedPair(firstPacket, secondPacket)
+                && (firstPacket == secondPacket || holdsForOrderedPair(secondPacket, firstPacket));
     }
 
-    private boolean holdsInOrder(Packet<?> first, Packet<?> second) {
-        return !accepts(0, first)
-                || !accepts(1, second)
+    private boolean holdsForOrderedPair(Packet<?> firstPacket, Packet<?> secondPacket) {
+        return !componentAccepts(0, firstPacket)
+                || !componentAccepts(1, secondPacket)
                 || evaluator
-                        .firstFailure(List.of(List.of(first), List.of(second)), List.of())
+                        .firstFailure(
+                                List.of(List.of(firstPacket), List.of(secondPacket)), List.of())
                         .isEmpty();
     }
 }

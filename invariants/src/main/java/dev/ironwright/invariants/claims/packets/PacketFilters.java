@@ -12,52 +12,62 @@ import java.util.function.Predicate;
 /// Applies the predicates of one claim to the packets of its `Packets` component. The results
 /// of predicates that are the same in every evaluation are shared. Thread-safe.
 final class PacketFilters {
-    private final Tables tables;
+    private final Tables transitionTables;
     private final ClaimType claimType;
     private final Class<?> messageType;
-    private final PacketQuery allOfType;
+    private final PacketQuery allPacketsQuery;
     private final Map<Class<?>, PacketQuery> queriesByFilterClass = new ConcurrentHashMap<>();
 
     /// @param claimType the claim to report if a predicate hangs
-    PacketFilters(Tables tables, ClaimType claimType, Class<?> messageType) {
-        this.tables = tables;
+    PacketFilters(Tables transitionTables, ClaimType claimType, Class<?> messageType) {
+        this.transitionTables = transitionTables;
         this.claimType = claimType;
         this.messageType = messageType;
-        allOfType =
-                new PacketQuery((word, packets) -> matching(_ -> true, word, packets), null, false);
+        allPacketsQuery =
+                new PacketQuery(
+                        (wordIndex, packetMask) ->
+                                matchingPacketMask(_ -> true, wordIndex, packetMask),
+                        null,
+                        false);
     }
 
     /// Returns the query for all packets of the component's message type.
-    PacketQuery allOfType() {
-        return allOfType;
+    PacketQuery allPacketsQuery() {
+        return allPacketsQuery;
     }
 
     /// Returns a shared query that matches at least the packets that a pure filter accepts.
     PacketQuery queryCovering(Predicate<Object> filter) {
-        var type = filter.getClass();
-        if (!type.isHidden() || !ValueOrder.fields(type).isEmpty()) {
-            return allOfType;
+        var filterClass = filter.getClass();
+        if (!filterClass.isHidden() || !ValueOrder.fields(filterClass).isEmpty()) {
+            return allPacketsQuery;
         }
         return queriesByFilterClass.computeIfAbsent(
-                type,
+                filterClass,
                 _ ->
                         new PacketQuery(
-                                (word, packets) -> matching(filter, word, packets),
-                                allOfType,
+                                (wordIndex, packetMask) ->
+                                        matchingPacketMask(filter, wordIndex, packetMask),
+                                allPacketsQuery,
                                 false));
     }
 
-    /// See [PacketQuery.Test#matching]. A new evaluation of the claim reports any exception.
-    long matching(Predicate<? super Packet<?>> predicate, int word, long packets) {
-        var watchdog = tables.invoker().watch();
+    /// See [PacketQuery.MaskPredicate#matchingMask]. A new evaluation of the claim reports any
+    /// exception.
+    long matchingPacketMask(
+            Predicate<? super Packet<?>> predicate, int wordIndex, long packetMask) {
+        var watchdog = transitionTables.invoker().watch();
         watchdog.enter(claimType.record(), "holds");
         try {
             long matchingMask = 0;
-            for (long untestedMask = packets; untestedMask != 0; untestedMask &= untestedMask - 1) {
+            for (long untestedMask = packetMask;
+                    untestedMask != 0;
+                    untestedMask &= untestedMask - 1) {
                 var packet =
-                        tables.packetNumbers()
+                        transitionTables
+                                .packetNumbers()
                                 .packet(
-                                        Long.SIZE * word
+                                        Long.SIZE * wordIndex
                                                 + Long.numberOfTrailingZeros(untestedMask));
                 if (messageType.isInstance(packet.message()) && predicate.test(packet)) {
                     matchingMask |= Long.lowestOneBit(untestedMask);
@@ -65,7 +75,7 @@ final class PacketFilters {
             }
             return matchingMask;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError _) {
-            return PacketQuery.Test.FAILED;
+            return PacketQuery.MaskPredicate.EVALUATION_FAILED;
         } finally {
             watchdog.leave();
         }

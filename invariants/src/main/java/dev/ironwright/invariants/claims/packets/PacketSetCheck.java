@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.claims.packets;
 
+import dev.ironwright.explorer.ids.IdSequenceCache;
 import dev.ironwright.explorer.ids.PairMap;
-import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
@@ -19,40 +19,45 @@ import java.util.Optional;
 /// Checks a claim with a `Packets` component for one subject, without evaluating it again for
 /// every new set of packets.
 ///
-/// The result for a tuple is kept in a [SearchCache]. If the claim reads the entire set, its
+/// The result for a tuple is kept in a [PacketQueryCache]. If the claim reads the entire set, its
 /// result is cached for that set only.
-final class PacketSetCheck extends PacketCheck {
+final class PacketSetCheck extends PacketClaimCheck {
 
-    private static final int HOLDS = 0;
-    private static final int VIOLATED = 1;
+    private static final int RESULT_HOLDS = 0;
+    private static final int RESULT_VIOLATED = 1;
 
     /// The size limit of the results by set, in 32-bit words.
     private static final int MAX_SET_CACHE_WORDS = 1 << 22;
 
     private final PacketClaim claim;
-    private final ObservedPart packetsPart;
+    private final ObservedPart observedPacketSet;
     private final boolean quantifiesOverPackets;
-    private final boolean cachesSearches;
+    private final boolean cachesPacketQueries;
     private final PacketFilters filters;
-    private final SearchCache resultsBySearches;
-    private final TupleMap resultsByPacketSet;
+    private final PacketQueryCache resultsByQueries;
+    private final IdSequenceCache resultsByPacketSet;
 
-    /// @param packetsPart the part that the `Packets` component observes
+    /// @param observedPacketSet the part that the `Packets` component observes
     PacketSetCheck(
-            Tables tables,
-            @Nullable ObservedPart subject,
-            ObservedPart packetsPart,
+            Tables transitionTables,
+            @Nullable ObservedPart pairedStatePart,
+            ObservedPart observedPacketSet,
             PacketClaim claim,
             CacheSettings settings) {
-        super(tables, subject);
-        this.packetsPart = packetsPart;
+        super(transitionTables, pairedStatePart);
+        this.observedPacketSet = observedPacketSet;
         this.claim = claim;
-        cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
+        cachesPacketQueries = settings.usesCache(ClaimCache.PACKET_SEARCHES);
         quantifiesOverPackets = !claim.packetPositions().isEmpty();
-        filters = new PacketFilters(tables, claim.evaluator().type(), claim.setType());
-        resultsBySearches = new SearchCache(tables.optimizations());
+        filters =
+                new PacketFilters(
+                        transitionTables,
+                        claim.evaluator().claimType(),
+                        claim.packetSetMessageType());
+        resultsByQueries = new PacketQueryCache(transitionTables.optimizations());
         resultsByPacketSet =
-                new TupleMap(tables.optimizations().threshold(MAX_SET_CACHE_WORDS, 256));
+                new IdSequenceCache(
+                        transitionTables.optimizations().threshold(MAX_SET_CACHE_WORDS, 256));
     }
 
     /// Returns true if the claim also quantifies over single packets.
@@ -61,21 +66,24 @@ final class PacketSetCheck extends PacketCheck {
     }
 
     @Override
-    boolean holds(PacketSet packets, Arrival state) {
-        int row = row(state);
+    boolean holdsForPackets(PacketSet packets, Arrival state) {
+        int pairedValueId = pairedValueIdIn(state);
         return quantifiesOverPackets
-                ? holds(row, packets, state)
-                : hasPassed(row, 0) || checkPacket(row, 0, state);
+                ? holdsForPackets(pairedValueId, packets, state)
+                : isKnownToPass(pairedValueId, 0) || checkPacket(pairedValueId, 0, state);
     }
 
     @Override
-    boolean checkPacket(int row, int packet, Arrival state) {
-        int result = resultsBySearches.get(row, packet, state.packets(tables));
-        if (result == PairMap.ABSENT) {
-            result = evaluateWithSearches(row, packet, state);
+    boolean checkPacket(int pairedValueId, int packetNumber, Arrival state) {
+        int claimResult =
+                resultsByQueries.get(pairedValueId, packetNumber, state.packets(transitionTables));
+        if (claimResult == PairMap.ABSENT) {
+            claimResult = evaluateRecordingQueries(pairedValueId, packetNumber, state);
         }
-        return (result == SearchCache.READS_ALL ? resultForSet(row, packet, state) : result)
-                == HOLDS;
+        return (claimResult == PacketQueryCache.READS_ALL_PACKETS
+                        ? resultForPacketSet(pairedValueId, packetNumber, state)
+                        : claimResult)
+                == RESULT_HOLDS;
     }
 
     /// Evaluates the claim, records the queries that it makes on the set of in-flight packets,
@@ -83,70 +91,88 @@ final class PacketSetCheck extends PacketCheck {
     ///
     /// The claim's arguments are computed before locking this object, because computing them
     /// may lock `tables`.
-    private int evaluateWithSearches(int row, int packetNumber, Arrival state) {
-        var packet = packet(packetNumber);
-        if (packet != null && !claim.accepts(0, packet)) {
+    private int evaluateRecordingQueries(int pairedValueId, int packetNumber, Arrival state) {
+        var packet = packetWithNumber(packetNumber);
+        if (packet != null && !claim.componentAccepts(0, packet)) {
             synchronized (this) {
                 var _ =
-                        recordPass(row, packetNumber)
-                                || resultsBySearches.put(
-                                        row, packetNumber, Optional.of(List.of()), HOLDS);
+                        recordPass(pairedValueId, packetNumber)
+                                || resultsByQueries.put(
+                                        pairedValueId,
+                                        packetNumber,
+                                        Optional.of(List.of()),
+                                        RESULT_HOLDS);
             }
-            return HOLDS;
+            return RESULT_HOLDS;
         }
-        var allPackets = (Packets<?>) packetsPart.valueIn(state.state(), state.state(), tables);
-        var subjectValue = subject == null ? null : subject.value(row);
-        var packetsInFlight = state.packets(tables);
+        var allPackets =
+                (Packets<?>)
+                        observedPacketSet.valueInState(
+                                state.state(), state.state(), transitionTables);
+        var pairedValue =
+                pairedStatePart == null ? null : pairedStatePart.elementValue(pairedValueId);
+        var packetsInFlight = state.packets(transitionTables);
         synchronized (this) {
-            int result =
-                    hasPassed(row, packetNumber)
-                            ? HOLDS
-                            : resultsBySearches.get(row, packetNumber, packetsInFlight);
-            if (result != PairMap.ABSENT) {
-                return result;
+            int claimResult =
+                    isKnownToPass(pairedValueId, packetNumber)
+                            ? RESULT_HOLDS
+                            : resultsByQueries.get(pairedValueId, packetNumber, packetsInFlight);
+            if (claimResult != PairMap.ABSENT) {
+                return claimResult;
             }
             // The symmetry check must see the claim with every set.
-            if (claim.evaluator().hasListener() || !cachesSearches) {
-                var _ = resultsBySearches.put(row, packetNumber, Optional.empty(), HOLDS);
-                return SearchCache.READS_ALL;
+            if (claim.evaluator().hasListener() || !cachesPacketQueries) {
+                var _ =
+                        resultsByQueries.put(
+                                pairedValueId, packetNumber, Optional.empty(), RESULT_HOLDS);
+                return PacketQueryCache.READS_ALL_PACKETS;
             }
-            var recordingList = new SearchedPackets(tables, filters, allPackets, subjectValue);
-            result = claim.holds(subjectValue, packet, recordingList.packets()) ? HOLDS : VIOLATED;
-            var queries = recordingList.finish(packetsInFlight);
-            boolean holdsForEverySet = result == HOLDS && queries.filter(List::isEmpty).isPresent();
+            var recordingList =
+                    new QueryRecordingPacketList(
+                            transitionTables, filters, allPackets, pairedValue);
+            claimResult =
+                    claim.holdsForValues(pairedValue, packet, recordingList.asPackets())
+                            ? RESULT_HOLDS
+                            : RESULT_VIOLATED;
+            var queries = recordingList.finishRecording(packetsInFlight);
+            boolean holdsForEveryPacketSet =
+                    claimResult == RESULT_HOLDS && queries.filter(List::isEmpty).isPresent();
             var _ =
-                    holdsForEverySet && recordPass(row, packetNumber)
-                            || resultsBySearches.put(row, packetNumber, queries, result);
-            return result;
+                    holdsForEveryPacketSet && recordPass(pairedValueId, packetNumber)
+                            || resultsByQueries.put(
+                                    pairedValueId, packetNumber, queries, claimResult);
+            return claimResult;
         }
     }
 
-    private int resultForSet(int row, int packetNumber, Arrival state) {
-        int packetSetId = packetsPart.view(state.state(), state.state());
-        var key = new TupleMap.Key(3);
-        key.add(row);
-        key.add(packetNumber);
-        key.add(packetSetId);
-        int result = resultsByPacketSet.get(key);
-        if (result != PairMap.ABSENT) {
-            return result;
+    private int resultForPacketSet(int pairedValueId, int packetNumber, Arrival state) {
+        int packetSetId = observedPacketSet.valueId(state.state(), state.state());
+        var cacheKey = new IdSequenceCache.IdSequenceKey(3);
+        cacheKey.add(pairedValueId);
+        cacheKey.add(packetNumber);
+        cacheKey.add(packetSetId);
+        int claimResult = resultsByPacketSet.get(cacheKey);
+        if (claimResult != PairMap.ABSENT) {
+            return claimResult;
         }
-        var allPackets = (Packets<?>) packetsPart.value(packetSetId);
-        var subjectValue = subject == null ? null : subject.value(row);
+        var allPackets = (Packets<?>) observedPacketSet.elementValue(packetSetId);
+        var pairedValue =
+                pairedStatePart == null ? null : pairedStatePart.elementValue(pairedValueId);
         synchronized (this) {
-            result = resultsByPacketSet.get(key);
-            if (result == PairMap.ABSENT) {
-                result =
-                        claim.holds(subjectValue, packet(packetNumber), allPackets)
-                                ? HOLDS
-                                : VIOLATED;
-                var _ = resultsByPacketSet.put(key, result);
+            claimResult = resultsByPacketSet.get(cacheKey);
+            if (claimResult == PairMap.ABSENT) {
+                claimResult =
+                        claim.holdsForValues(
+                                        pairedValue, packetWithNumber(packetNumber), allPackets)
+                                ? RESULT_HOLDS
+                                : RESULT_VIOLATED;
+                var _ = resultsByPacketSet.put(cacheKey, claimResult);
             }
-            return result;
+            return claimResult;
         }
     }
 
-    private @Nullable Packet<?> packet(int packetNumber) {
-        return quantifiesOverPackets ? tables.packetNumbers().packet(packetNumber) : null;
+    private @Nullable Packet<?> packetWithNumber(int packetNumber) {
+        return quantifiesOverPackets ? transitionTables.packetNumbers().packet(packetNumber) : null;
     }
 }

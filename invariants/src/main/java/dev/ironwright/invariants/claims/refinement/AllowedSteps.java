@@ -16,7 +16,7 @@ public record AllowedSteps(BoundedSpecification specification, int maxSteps) {
     static AllowedSteps of(ClaimEvaluator evaluator, Refinement<?> claim) {
         return new AllowedSteps(
                 BoundedSpecification.of(evaluator, claim),
-                evaluator.invoke(claim, "steps", claim::steps));
+                evaluator.invokeClaimMethod(claim, "steps", claim::steps));
     }
 
     /// Returns empty if a method of the claim throws, which is an error only if a step from this

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.claims.refinement;
 
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Specified;
@@ -46,7 +46,7 @@ public final class BoundedSpecification {
 
     /// Evaluates [Refinement#specification], converting exceptions into model errors.
     static BoundedSpecification of(ClaimEvaluator evaluator, Refinement<?> claim) {
-        return evaluator.invoke(
+        return evaluator.invokeClaimMethod(
                 claim, "specification", () -> new BoundedSpecification(claim.specification()));
     }
 
@@ -102,9 +102,9 @@ public final class BoundedSpecification {
     }
 
     /// Creates the specification's transition relation.
-    public Stepper newStepper() {
+    public SuccessorGenerator newStepper() {
         var protocol = specified.specification();
-        return new Stepper(
+        return new SuccessorGenerator(
                 Model.of(protocol.getClass()).using(protocol).within(specified.bounds()));
     }
 

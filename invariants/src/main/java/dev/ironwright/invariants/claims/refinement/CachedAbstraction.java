@@ -1,21 +1,21 @@
 package dev.ironwright.invariants.claims.refinement;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
-import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.AppendOnlyArray;
+import dev.ironwright.explorer.ids.IdSequenceCache;
 import dev.ironwright.explorer.ids.PairMap;
-import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Abstraction;
+import dev.ironwright.invariants.claims.AbstractionFunction;
 import dev.ironwright.invariants.claims.CacheAudit;
 import dev.ironwright.invariants.claims.CacheSettings;
 import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
-import dev.ironwright.invariants.claims.ClaimTuples;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedParts;
-import dev.ironwright.invariants.claims.packets.SearchMemo;
+import dev.ironwright.invariants.claims.UncachedClaimCheck;
+import dev.ironwright.invariants.claims.packets.PacketQueryMemoizer;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
@@ -37,27 +37,27 @@ import java.util.function.Consumer;
 ///
 /// An id identifies an abstract state together with the [AllowedSteps] from it, so that results
 /// cached by id depend on every method of the refinement.
-final class CachedAbstraction implements Abstraction {
+final class CachedAbstraction implements AbstractionFunction {
 
     /// The size limit of the cache in 32-bit words, if the heap is large enough.
     private static final int MAX_CACHE_WORDS = 1 << 25;
 
     /// The usual maximum length of a key.
-    private static final int KEY_LENGTH = 12;
+    private static final int TYPICAL_KEY_LENGTH = 12;
 
-    private final Tables tables;
+    private final Tables transitionTables;
     private final StateEquivalence equivalence;
     private final ClaimEvaluator evaluator;
-    private final List<ObservedPart> parts = new ArrayList<>();
-    private final List<Integer> stateComponents;
-    private final PairMap pairIds = new PairMap();
-    private final TupleMap idsByInputs;
-    private final SearchMemo searchMemo;
+    private final List<ObservedPart> inputParts = new ArrayList<>();
+    private final List<Integer> stateComponentIndices;
+    private final PairMap internedPairIds = new PairMap();
+    private final IdSequenceCache abstractStateIdsByInputs;
+    private final PacketQueryMemoizer packetQueryMemoizer;
     private final boolean readsChannels;
     private final boolean cachesResults;
-    private final LongAdder evaluations = new LongAdder();
-    private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
-    private final GrowingArray<Mapping> mappings = new GrowingArray<>();
+    private final LongAdder evaluationCount = new LongAdder();
+    private final Map<Object, Integer> idsByAbstractState = new ConcurrentHashMap<>();
+    private final AppendOnlyArray<Mapping> mappings = new AppendOnlyArray<>();
 
     /// The last result, which most states share.
     private volatile Optional<AllowedSteps> lastAllowedSteps = Optional.empty();
@@ -65,152 +65,171 @@ final class CachedAbstraction implements Abstraction {
     /// Whether the function reads each slot that is not a channel.
     private final boolean[] readsSlot;
 
-    private @Nullable Consumer<int[]> onComputed;
+    private @Nullable Consumer<int[]> cacheMissListener;
 
     /// The results of a refinement's methods in one state.
     private record Mapping(Object abstractState, Optional<AllowedSteps> allowedSteps) {}
 
     CachedAbstraction(
-            Tables tables, ObservedParts observedParts, ClaimType type, CacheSettings settings) {
-        cachesResults = settings.uses(ClaimCache.REFINEMENTS);
-        this.tables = tables;
-        equivalence = StateEquivalence.of(tables.instance().model());
-        evaluator = new ClaimEvaluator(tables, type);
-        stateComponents = evaluator.stateComponents();
-        for (int component : stateComponents) {
-            var componentParts = observedParts.of(type.components().get(component));
+            Tables transitionTables,
+            ObservedParts observedParts,
+            ClaimType claimType,
+            CacheSettings settings) {
+        cachesResults = settings.usesCache(ClaimCache.REFINEMENTS);
+        this.transitionTables = transitionTables;
+        equivalence = StateEquivalence.of(transitionTables.instance().model());
+        evaluator = new ClaimEvaluator(transitionTables, claimType);
+        stateComponentIndices = evaluator.stateComponentIndices();
+        for (int componentIndex : stateComponentIndices) {
+            var componentParts = observedParts.partsOf(claimType.components().get(componentIndex));
             if (componentParts.size() != 1 || componentParts.getFirst().isMultiValued()) {
                 throw Mistake.malformed(
-                        type.record(),
+                        claimType.record(),
                         ("refinement %s quantifies over its component %s, but an"
                                         + " abstraction needs exactly one value for each state")
                                 .formatted(
-                                        type.name(),
-                                        type.record().getRecordComponents()[component].getName()),
+                                        claimType.name(),
+                                        claimType
+                                                .record()
+                                                .getRecordComponents()[componentIndex]
+                                                .getName()),
                         "Use Hosts<…> or Packets<…> to receive all hosts or packets"
                                 + " as one value.");
             }
-            parts.add(componentParts.getFirst());
+            inputParts.add(componentParts.getFirst());
         }
-        readsSlot = new boolean[tables.firstChannelSlot()];
+        readsSlot = new boolean[transitionTables.firstChannelSlot()];
         for (int slot = 0; slot < readsSlot.length; slot++) {
-            for (var part : parts) {
-                readsSlot[slot] |= part.reads(slot);
+            for (var inputPart : inputParts) {
+                readsSlot[slot] |= inputPart.readsSlot(slot);
             }
         }
-        readsChannels = ClaimTuples.readsChannels(type);
-        searchMemo = new SearchMemo(tables, type, parts, settings);
+        readsChannels = UncachedClaimCheck.readsChannels(claimType);
+        packetQueryMemoizer =
+                new PacketQueryMemoizer(transitionTables, claimType, inputParts, settings);
 
-        int cacheWords = (int) Math.min(MAX_CACHE_WORDS, Runtime.getRuntime().maxMemory() / 64);
-        idsByInputs = new TupleMap(tables.optimizations().isEager() ? 256 : cacheWords);
+        int cacheWordCount = (int) Math.min(MAX_CACHE_WORDS, Runtime.getRuntime().maxMemory() / 64);
+        abstractStateIdsByInputs =
+                new IdSequenceCache(
+                        transitionTables.optimizations().isEager() ? 256 : cacheWordCount);
     }
 
     /// Registers a listener that receives the state on each cache miss.
-    void onComputed(Consumer<int[]> listener) {
-        onComputed = listener;
+    void setCacheMissListener(Consumer<int[]> listener) {
+        cacheMissListener = listener;
     }
 
     /// Returns an id for the abstraction's inputs in a state.
-    int view(int[] state) {
+    int inputsIdOf(int[] state) {
         int prefixId = 0;
-        for (var part : parts) {
-            prefixId = internPair(prefixId, part.view(state, state));
+        for (var inputPart : inputParts) {
+            prefixId = internIdPair(prefixId, inputPart.valueId(state, state));
         }
         return prefixId;
     }
 
     @Override
-    public int idOf(int[] state) {
+    public int abstractStateId(int[] state) {
         // The symmetry check must see the function with every input.
-        int id =
-                onComputed == null && searchMemo.isUseful()
-                        ? searchMemo.evaluate(state, state, this::countAndEvaluate, this::idOfValue)
-                        : SearchMemo.NOT_CACHED;
-        return id == SearchMemo.NOT_CACHED ? idByInputs(state) : id;
+        int abstractStateId =
+                cacheMissListener == null && packetQueryMemoizer.isCachingWorthwhile()
+                        ? packetQueryMemoizer.getOrCompute(
+                                state, state, this::countAndEvaluate, this::idOfValue)
+                        : PacketQueryMemoizer.NOT_CACHED;
+        return abstractStateId == PacketQueryMemoizer.NOT_CACHED
+                ? idCachedByInputs(state)
+                : abstractStateId;
     }
 
     @Override
-    public int idAfter(Arrival step, SlotValues decoder) {
-        int id = step.memo().get(this);
-        if (id < 0) {
-            id = idOf(step.state(), decoder);
-            step.memo().put(this, id);
+    public int abstractStateIdAfter(Arrival step, SlotValues slotValues) {
+        int abstractStateId = step.memo().get(this);
+        if (abstractStateId < 0) {
+            abstractStateId = abstractStateId(step.state(), slotValues);
+            step.memo().put(this, abstractStateId);
         }
-        return id;
+        return abstractStateId;
     }
 
-    /// Like [#idAfter], for the predecessor.
-    int idBefore(Arrival step, SlotValues decoder) {
-        var memo = step.memoBefore();
-        int id = memo.get(this);
-        if (id < 0) {
-            id = idOf(Objects.requireNonNull(step.before()), decoder);
-            memo.put(this, id);
+    /// Like [#abstractStateIdAfter], for the predecessor.
+    int abstractStateIdBefore(Arrival step, SlotValues slotValues) {
+        var sourceStateMemo = step.memoBefore();
+        int abstractStateId = sourceStateMemo.get(this);
+        if (abstractStateId < 0) {
+            abstractStateId = abstractStateId(Objects.requireNonNull(step.before()), slotValues);
+            sourceStateMemo.put(this, abstractStateId);
         }
-        return id;
+        return abstractStateId;
     }
 
     @Override
-    public int idOf(int[] state, SlotValues decoder) {
-        return isDirect(decoder) ? idWithoutCache(state, decoder) : idOf(state);
+    public int abstractStateId(int[] state, SlotValues slotValues) {
+        return readsUninternedSlot(slotValues)
+                ? computeIdWithoutCache(state, slotValues)
+                : abstractStateId(state);
     }
 
-    private boolean isDirect(SlotValues decoder) {
+    private boolean readsUninternedSlot(SlotValues slotValues) {
         for (int slot = 0; slot < readsSlot.length; slot++) {
-            if (readsSlot[slot] && decoder.isDirect(slot)) {
+            if (readsSlot[slot] && slotValues.isDirect(slot)) {
                 return true;
             }
         }
         return false;
     }
 
-    private int idWithoutCache(int[] state, SlotValues decoder) {
-        return idOfValue(countAndEvaluate(ObservedPart.valuesIn(parts, state, state, decoder)));
+    private int computeIdWithoutCache(int[] state, SlotValues slotValues) {
+        return idOfValue(
+                countAndEvaluate(ObservedPart.valuesInState(inputParts, state, state, slotValues)));
     }
 
-    private int idByInputs(int[] state) {
-        var key = new TupleMap.Key(KEY_LENGTH);
-        for (var part : parts) {
-            part.addKey(state, key);
+    private int idCachedByInputs(int[] state) {
+        var inputsKey = new IdSequenceCache.IdSequenceKey(TYPICAL_KEY_LENGTH);
+        for (var inputPart : inputParts) {
+            inputPart.appendToKey(state, inputsKey);
         }
 
-        int cachedId = idsByInputs.get(key);
+        int cachedId = abstractStateIdsByInputs.get(inputsKey);
         if (cachedId != PairMap.ABSENT && cachesResults) {
             return cachedId;
         }
 
-        int id = idOfValue(evaluate(ObservedPart.valuesIn(parts, state, state, tables)));
-        if (idsByInputs.put(key, id)) {
-            evaluations.increment();
-            if (onComputed != null) {
-                onComputed.accept(state);
+        int abstractStateId =
+                idOfValue(
+                        evaluateAbstraction(
+                                ObservedPart.valuesInState(
+                                        inputParts, state, state, transitionTables)));
+        if (abstractStateIdsByInputs.put(inputsKey, abstractStateId)) {
+            evaluationCount.increment();
+            if (cacheMissListener != null) {
+                cacheMissListener.accept(state);
             }
         }
-        return id;
+        return abstractStateId;
     }
 
-    private int internPair(int prefixId, int view) {
-        int pairId = pairIds.get(prefixId, view);
+    private int internIdPair(int prefixId, int inputValueId) {
+        int pairId = internedPairIds.get(prefixId, inputValueId);
         if (pairId != PairMap.ABSENT) {
             return pairId;
         }
-        synchronized (tables) {
-            pairId = pairIds.get(prefixId, view);
+        synchronized (transitionTables) {
+            pairId = internedPairIds.get(prefixId, inputValueId);
             if (pairId == PairMap.ABSENT) {
-                pairId = pairIds.size() + 1;
-                pairIds.put(prefixId, view, pairId);
+                pairId = internedPairIds.size() + 1;
+                internedPairIds.put(prefixId, inputValueId, pairId);
             }
             return pairId;
         }
     }
 
     private Mapping countAndEvaluate(List<List<?>> arguments) {
-        evaluations.increment();
-        return evaluate(arguments);
+        evaluationCount.increment();
+        return evaluateAbstraction(arguments);
     }
 
-    private Mapping evaluate(List<List<?>> arguments) {
-        var mapping = mappingOf(evaluator.instantiateOnlyTuple(arguments));
+    private Mapping evaluateAbstraction(List<List<?>> arguments) {
+        var mapping = mappingOf(evaluator.instantiateOnlyBinding(arguments));
         if (CacheAudit.ENABLED) {
             evaluator.logEvaluation(
                     arguments, repeatedClaim -> mappingOf(repeatedClaim).equals(mapping));
@@ -231,7 +250,7 @@ final class CachedAbstraction implements Abstraction {
 
     private Object callAbstraction(Claim claim) {
         var refinement = (Refinement<?>) claim;
-        return evaluator.invoke(
+        return evaluator.invokeClaimMethod(
                 refinement,
                 "abstraction",
                 () ->
@@ -241,33 +260,34 @@ final class CachedAbstraction implements Abstraction {
 
     private int idOfValue(Mapping mapping) {
         var key = new Mapping(equivalence.wrap(mapping.abstractState), mapping.allowedSteps);
-        var id = ids.get(key);
+        var id = idsByAbstractState.get(key);
         return id != null ? id : intern(key, mapping);
     }
 
     private synchronized int intern(Object key, Mapping mapping) {
-        return ids.computeIfAbsent(key, _ -> mappings.add(mapping));
+        return idsByAbstractState.computeIfAbsent(key, _ -> mappings.add(mapping));
     }
 
     /// Returns the steps allowed from a state.
     ///
-    /// @param id the result of [#idOf] for that state
+    /// @param id the result of [#abstractStateId] for that state
     /// @throws MistakeException if a method of the refinement throws
     AllowedSteps allowedSteps(int id, int[] state, SlotValues decoder) {
         return mappings.get(id)
                 .allowedSteps
-                .orElseGet(() -> AllowedSteps.of(evaluator, refinement(state, decoder)));
+                .orElseGet(() -> AllowedSteps.of(evaluator, instantiateRefinement(state, decoder)));
     }
 
     /// Instantiates the refinement's record with the values of a state.
-    Refinement<?> refinement(int[] state, SlotValues decoder) {
+    Refinement<?> instantiateRefinement(int[] state, SlotValues slotValues) {
         return (Refinement<?>)
-                evaluator.instantiateOnlyTuple(ObservedPart.valuesIn(parts, state, state, decoder));
+                evaluator.instantiateOnlyBinding(
+                        ObservedPart.valuesInState(inputParts, state, state, slotValues));
     }
 
     @Override
-    public List<ObservedPart> parts() {
-        return parts;
+    public List<ObservedPart> observedParts() {
+        return inputParts;
     }
 
     @Override
@@ -276,17 +296,17 @@ final class CachedAbstraction implements Abstraction {
     }
 
     @Override
-    public Object value(int id) {
-        return mappings.get(id).abstractState;
+    public Object abstractState(int abstractStateId) {
+        return mappings.get(abstractStateId).abstractState;
     }
 
     @Override
-    public boolean reads(int slot) {
+    public boolean readsSlot(int slot) {
         return slot < readsSlot.length ? readsSlot[slot] : readsChannels;
     }
 
     /// Returns the number of distinct inputs evaluated.
-    long evaluations() {
-        return evaluations.sum();
+    long evaluationCount() {
+        return evaluationCount.sum();
     }
 }

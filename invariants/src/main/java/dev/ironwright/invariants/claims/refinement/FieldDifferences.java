@@ -18,76 +18,83 @@ final class FieldDifferences {
 
     private FieldDifferences() {}
 
-    static List<Difference> between(Object allowed, Object actual) {
+    static List<Difference> between(Object allowedValue, Object actualValue) {
         var comparison = new FieldDifferences();
-        comparison.compare("", allowed, actual);
+        comparison.collectDifferences("", allowedValue, actualValue);
         return List.copyOf(comparison.differences);
     }
 
-    private void compare(String path, Object allowed, Object actual) {
-        if (Objects.equals(allowed, actual)) {
+    private void collectDifferences(String fieldPath, Object allowedValue, Object actualValue) {
+        if (Objects.equals(allowedValue, actualValue)) {
             return;
         }
-        if (allowed instanceof Record first
-                && actual instanceof Record second
-                && first.getClass() == second.getClass()) {
-            compareFields(path, first, second);
-        } else if (allowed instanceof Map<?, ?> first && actual instanceof Map<?, ?> second) {
-            compareEntries(path, first, second);
-        } else if (allowed instanceof List<?> first && actual instanceof List<?> second) {
-            compareElements(path, first, second);
-        } else if (allowed instanceof Set<?> first && actual instanceof Set<?> second) {
+        if (allowedValue instanceof Record allowedContainer
+                && actualValue instanceof Record actualContainer
+                && allowedContainer.getClass() == actualContainer.getClass()) {
+            compareFields(fieldPath, allowedContainer, actualContainer);
+        } else if (allowedValue instanceof Map<?, ?> allowedContainer
+                && actualValue instanceof Map<?, ?> actualContainer) {
+            compareEntries(fieldPath, allowedContainer, actualContainer);
+        } else if (allowedValue instanceof List<?> allowedContainer
+                && actualValue instanceof List<?> actualContainer) {
+            compareElements(fieldPath, allowedContainer, actualContainer);
+        } else if (allowedValue instanceof Set<?> allowedContainer
+                && actualValue instanceof Set<?> actualContainer) {
             differences.add(
                     new Difference(
-                            path,
-                            describeExtraElements(first, second),
-                            describeExtraElements(second, first)));
+                            fieldPath,
+                            describeExtraElements(allowedContainer, actualContainer),
+                            describeExtraElements(actualContainer, allowedContainer)));
         } else {
-            differences.add(new Difference(path, String.valueOf(allowed), String.valueOf(actual)));
-        }
-    }
-
-    private void compareFields(String path, Record first, Record second) {
-        for (var component : Records.components(first.getClass())) {
-            compare(
-                    childPath(path, component.getName()),
-                    Records.get(component, first),
-                    Records.get(component, second));
-        }
-    }
-
-    private void compareEntries(String path, Map<?, ?> first, Map<?, ?> second) {
-        var keys = new LinkedHashSet<Object>(first.keySet());
-        keys.addAll(second.keySet());
-        for (var key : keys) {
-            compare(
-                    path + "[" + key + "]",
-                    first.containsKey(key) ? first.get(key) : "nothing",
-                    second.containsKey(key) ? second.get(key) : "nothing");
-        }
-    }
-
-    private void compareElements(String path, List<?> first, List<?> second) {
-        int commonLength = Math.min(first.size(), second.size());
-        for (int i = 0; i < commonLength; i++) {
-            compare(path + "[" + i + "]", first.get(i), second.get(i));
-        }
-        if (first.size() != second.size()) {
             differences.add(
                     new Difference(
-                            path + "[" + commonLength + "…]",
-                            first.subList(commonLength, first.size()).toString(),
-                            second.subList(commonLength, second.size()).toString()));
+                            fieldPath, String.valueOf(allowedValue), String.valueOf(actualValue)));
+        }
+    }
+
+    private void compareFields(String fieldPath, Record allowedRecord, Record actualRecord) {
+        for (var component : Records.components(allowedRecord.getClass())) {
+            collectDifferences(
+                    childPath(fieldPath, component.getName()),
+                    Records.get(component, allowedRecord),
+                    Records.get(component, actualRecord));
+        }
+    }
+
+    private void compareEntries(String fieldPath, Map<?, ?> allowedMap, Map<?, ?> actualMap) {
+        var keysOfBothMaps = new LinkedHashSet<Object>(allowedMap.keySet());
+        keysOfBothMaps.addAll(actualMap.keySet());
+        for (var key : keysOfBothMaps) {
+            collectDifferences(
+                    fieldPath + "[" + key + "]",
+                    allowedMap.containsKey(key) ? allowedMap.get(key) : "nothing",
+                    actualMap.containsKey(key) ? actualMap.get(key) : "nothing");
+        }
+    }
+
+    private void compareElements(String fieldPath, List<?> allowedList, List<?> actualList) {
+        int commonLength = Math.min(allowedList.size(), actualList.size());
+        for (int i = 0; i < commonLength; i++) {
+            collectDifferences(fieldPath + "[" + i + "]", allowedList.get(i), actualList.get(i));
+        }
+        if (allowedList.size() != actualList.size()) {
+            differences.add(
+                    new Difference(
+                            fieldPath + "[" + commonLength + "…]",
+                            allowedList.subList(commonLength, allowedList.size()).toString(),
+                            actualList.subList(commonLength, actualList.size()).toString()));
         }
     }
 
     /// Describes the elements that are only in the first collection.
-    private static String describeExtraElements(Collection<?> first, Collection<?> second) {
-        var extraElements = first.stream().filter(element -> !second.contains(element)).toList();
+    private static String describeExtraElements(
+            Collection<?> elements, Collection<?> otherElements) {
+        var extraElements =
+                elements.stream().filter(element -> !otherElements.contains(element)).toList();
         return extraElements.isEmpty() ? "nothing more" : "also " + extraElements;
     }
 
-    private static String childPath(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
+    private static String childPath(String fieldPath, String name) {
+        return fieldPath.isEmpty() ? name : fieldPath + "." + name;
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.claims.refinement;
 
-import dev.ironwright.explorer.tables.AsymmetryMistake;
+import dev.ironwright.explorer.tables.AsymmetryErrors;
 import dev.ironwright.explorer.tables.Equivariance.Exchange;
+import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.explorer.tables.Values;
-import dev.ironwright.invariants.claims.Abstraction;
+import dev.ironwright.invariants.claims.AbstractionFunction;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -29,151 +29,161 @@ final class RefinementSymmetryCheck implements Runnable {
     /// The maximum number of states and steps to check beyond those that the search visited.
     private static final int MAX_EXTRA_CHECKS = 500;
 
-    private final Tables tables;
-    private final RefinementTable refinement;
-    private final Abstraction abstraction;
-    private final List<Exchange> exchanges;
+    private final Tables transitionTables;
+    private final RefinementChecker refinement;
+    private final AbstractionFunction abstraction;
+    private final List<Exchange> symmetrySwaps;
     private final boolean claimsReadAbstractState;
-    private final Map<ImageKey, Integer> images = new HashMap<>();
+    private final Map<PermutationKey, Integer> permutedAbstractStateIds = new HashMap<>();
     private final Queue<int[]> initialStates = new ArrayDeque<>();
-    private final Queue<int[]> mappedStates = new ConcurrentLinkedQueue<>();
+    private final Queue<int[]> abstractedStates = new ConcurrentLinkedQueue<>();
     private final Queue<CheckedStep> checkedSteps = new ArrayDeque<>();
-    private int extraChecks;
+    private int extraCheckCount;
 
-    private record ImageKey(Exchange exchange, int abstractState) {}
+    private record PermutationKey(Exchange swap, int abstractStateId) {}
 
     @SuppressWarnings("ArrayRecordComponent")
-    private record CheckedStep(int[] before, int[] after) {}
+    private record CheckedStep(int[] stateBefore, int[] stateAfter) {}
 
     RefinementSymmetryCheck(
-            Tables tables,
-            RefinementTable refinement,
-            Abstraction abstraction,
-            List<Exchange> exchanges) {
-        this.tables = tables;
+            Tables transitionTables,
+            RefinementChecker refinement,
+            AbstractionFunction abstraction,
+            List<Exchange> symmetrySwaps) {
+        this.transitionTables = transitionTables;
         this.refinement = refinement;
         this.abstraction = abstraction;
-        this.exchanges = List.copyOf(exchanges);
+        this.symmetrySwaps = List.copyOf(symmetrySwaps);
         claimsReadAbstractState =
-                tables.instance().model().claims().stream()
+                transitionTables.instance().model().claims().stream()
                         .flatMap(claim -> claim.components().stream())
                         .anyMatch(Component.Abstraction.class::isInstance);
     }
 
     void recordState(int[] state) {
-        mappedStates.add(state.clone());
+        abstractedStates.add(state.clone());
     }
 
-    void recordStep(int[] before, int[] after) {
-        assert Thread.holdsLock(tables);
-        checkedSteps.add(new CheckedStep(before, after));
+    void recordStep(int[] stateBefore, int[] stateAfter) {
+        assert Thread.holdsLock(transitionTables);
+        checkedSteps.add(new CheckedStep(stateBefore, stateAfter));
     }
 
-    void recordInitial(int[] state) {
+    void recordInitialState(int[] state) {
         initialStates.add(state);
     }
 
     @Override
     public void run() {
-        assert Thread.holdsLock(tables);
-        drain(initialStates, this::compareInitial);
-        drain(mappedStates, this::compareState);
-        drain(checkedSteps, this::compareStep);
+        assert Thread.holdsLock(transitionTables);
+        drainQueue(initialStates, this::checkInitialStateSymmetry);
+        drainQueue(abstractedStates, this::checkStateSymmetry);
+        drainQueue(checkedSteps, this::checkStepSymmetry);
     }
 
-    /// Passes each queued element to `compare`, and leaves the queue empty. `compare` may
-    /// enqueue further elements; at most [#MAX_EXTRA_CHECKS] of those are processed over all
-    /// calls.
-    private <T> void drain(Queue<T> queue, Consumer<T> compare) {
-        int remainingFromSearch = queue.size();
-        while (!queue.isEmpty() && (remainingFromSearch > 0 || extraChecks < MAX_EXTRA_CHECKS)) {
-            extraChecks += remainingFromSearch > 0 ? 0 : 1;
-            remainingFromSearch--;
-            compare.accept(queue.remove());
+    /// Passes each queued element to `symmetryCheck`, and leaves the queue empty.
+    /// `symmetryCheck` may enqueue further elements; at most [#MAX_EXTRA_CHECKS] of those are
+    /// processed over all calls.
+    private <T> void drainQueue(Queue<T> queue, Consumer<T> symmetryCheck) {
+        int remainingVisitedCount = queue.size();
+        while (!queue.isEmpty()
+                && (remainingVisitedCount > 0 || extraCheckCount < MAX_EXTRA_CHECKS)) {
+            extraCheckCount += remainingVisitedCount > 0 ? 0 : 1;
+            remainingVisitedCount--;
+            symmetryCheck.accept(queue.remove());
         }
         queue.clear();
     }
 
-    private int[] permutedState(int[] state, Exchange exchange) {
-        var image = new int[tables.width()];
-        exchange.images().of(state, image);
-        return image;
+    private int[] permutedState(int[] state, Exchange swap) {
+        var permutedState = new int[transitionTables.width()];
+        swap.images().of(state, permutedState);
+        return permutedState;
     }
 
-    private void compareState(int[] state) {
-        for (var exchange : exchanges) {
-            var image = permutedState(state, exchange);
+    private void checkStateSymmetry(int[] state) {
+        for (var swap : symmetrySwaps) {
+            var permutedState = permutedState(state, swap);
             try {
-                compareState(state, image, exchange);
+                checkStateSymmetry(state, permutedState, swap);
             } catch (MistakeException e) {
                 throw e.mistake().kind() == Mistake.Kind.NOT_SYMMETRIC
                         ? e
                         : asymmetryError(
                                 "the abstraction function fails when interchangeable"
                                         + " hosts or values are swapped",
-                                exchange,
-                                describe(state),
+                                swap,
+                                describeState(state),
                                 e.mistake().what());
             }
         }
     }
 
-    private void compareState(int[] state, int[] image, Exchange exchange) {
-        int abstractState = abstraction.idOf(state);
-        int abstractImage = abstraction.idOf(image);
-        var earlierImage = images.putIfAbsent(new ImageKey(exchange, abstractState), abstractImage);
+    private void checkStateSymmetry(int[] state, int[] permutedState, Exchange swap) {
+        int abstractStateId = abstraction.abstractStateId(state);
+        int permutedAbstractStateId = abstraction.abstractStateId(permutedState);
+        var earlierPermutedId =
+                permutedAbstractStateIds.putIfAbsent(
+                        new PermutationKey(swap, abstractStateId), permutedAbstractStateId);
         boolean permutesConsistently =
                 !claimsReadAbstractState
                         || abstraction
-                                .value(abstractImage)
-                                .equals(exchange.images().of(abstraction.value(abstractState)));
-        if (earlierImage != null && earlierImage != abstractImage || !permutesConsistently) {
+                                .abstractState(permutedAbstractStateId)
+                                .equals(
+                                        swap.images()
+                                                .of(abstraction.abstractState(abstractStateId)));
+        if (earlierPermutedId != null && earlierPermutedId != permutedAbstractStateId
+                || !permutesConsistently) {
             throw asymmetryError(
                     "the abstraction function gives inconsistent results when"
                             + " interchangeable hosts or values are swapped",
-                    exchange,
-                    describe(state) + " maps to " + abstraction.value(abstractState),
-                    describe(image) + " maps to " + abstraction.value(abstractImage));
+                    swap,
+                    describeState(state) + " maps to " + abstraction.abstractState(abstractStateId),
+                    describeState(permutedState)
+                            + " maps to "
+                            + abstraction.abstractState(permutedAbstractStateId));
         }
     }
 
-    private void compareInitial(int[] state) {
-        for (var exchange : exchanges) {
-            var image = permutedState(state, exchange);
-            if (refinement.mapsToInitial(state) != refinement.mapsToInitial(image)) {
+    private void checkInitialStateSymmetry(int[] state) {
+        for (var swap : symmetrySwaps) {
+            var permutedState = permutedState(state, swap);
+            if (refinement.mapsToInitialState(state)
+                    != refinement.mapsToInitialState(permutedState)) {
                 throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
                                 + " specification allows an initial state",
-                        exchange,
-                        describe(state),
-                        describe(image));
+                        swap,
+                        describeState(state),
+                        describeState(permutedState));
             }
         }
     }
 
-    private void compareStep(CheckedStep step) {
-        boolean isAllowed = refinement.allows(step.before, step.after);
-        for (var exchange : exchanges) {
-            var before = permutedState(step.before, exchange);
-            var after = permutedState(step.after, exchange);
-            if (refinement.allows(before, after) != isAllowed) {
+    private void checkStepSymmetry(CheckedStep step) {
+        boolean isAllowed = refinement.allowsStep(step.stateBefore, step.stateAfter);
+        for (var swap : symmetrySwaps) {
+            var stateBefore = permutedState(step.stateBefore, swap);
+            var stateAfter = permutedState(step.stateAfter, swap);
+            if (refinement.allowsStep(stateBefore, stateAfter) != isAllowed) {
                 throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
                                 + " specification allows a step",
-                        exchange,
-                        describe(step.before) + " → " + describe(step.after),
-                        describe(before) + " → " + describe(after));
+                        swap,
+                        describeState(step.stateBefore) + " → " + describeState(step.stateAfter),
+                        describeState(stateBefore) + " → " + describeState(stateAfter));
             }
         }
     }
 
     private MistakeException asymmetryError(
-            String problem, Exchange exchange, String original, String image) {
-        var modelClass = tables.instance().model().type();
-        return AsymmetryMistake.differs(modelClass, problem, exchange.words(), original, image);
+            String problem, Exchange swap, String originalDescription, String permutedDescription) {
+        var modelClass = transitionTables.instance().model().type();
+        return AsymmetryErrors.createMismatchError(
+                modelClass, problem, swap.words(), originalDescription, permutedDescription);
     }
 
-    private String describe(int[] state) {
-        return new Values(tables).of(state).hosts().toString();
+    private String describeState(int[] state) {
+        return new StateVectorCodec(transitionTables).decode(state).hosts().toString();
     }
 }

@@ -15,31 +15,32 @@ import java.io.StringReader;
 public final class InputText {
 
     /// The maximum nesting depth of a value. Code that processes values is recursive.
-    public static final int MAX_DEPTH = 255;
+    public static final int MAX_NESTING_DEPTH = 255;
 
-    /// Describes a value that exceeds [#MAX_DEPTH].
-    public static final String TOO_DEEP = "values are nested deeper than the limit of " + MAX_DEPTH;
+    /// Describes a value that exceeds [#MAX_NESTING_DEPTH].
+    public static final String TOO_DEEP_MESSAGE =
+            "values are nested deeper than the limit of " + MAX_NESTING_DEPTH;
 
     private static final int MAX_EXCERPT_LENGTH = 200;
 
     private InputText() {}
 
-    /// Thrown when JSON exceeds [#MAX_DEPTH].
-    public static final class TooDeepException extends JsonParseException {
+    /// Thrown when JSON exceeds [#MAX_NESTING_DEPTH].
+    public static final class NestingTooDeepException extends JsonParseException {
 
         private static final long serialVersionUID = 1;
 
-        private TooDeepException() {
-            super(TOO_DEEP);
+        private NestingTooDeepException() {
+            super(TOO_DEEP_MESSAGE);
         }
     }
 
     /// Parses one JSON value.
     ///
     /// @throws JsonParseException if the text is malformed or nested too deeply
-    public static JsonElement json(String text) {
+    public static JsonElement parseJson(String text) {
         var reader = new JsonReader(new StringReader(text));
-        reader.setNestingLimit(MAX_DEPTH);
+        reader.setNestingLimit(MAX_NESTING_DEPTH);
         try {
             var json = JsonParser.parseReader(reader);
             if (!json.isJsonNull() && reader.peek() != JsonToken.END_DOCUMENT) {
@@ -55,7 +56,7 @@ public final class InputText {
                 throw error;
             }
             throw String.valueOf(cause.getMessage()).startsWith("Nesting limit")
-                    ? new TooDeepException()
+                    ? new NestingTooDeepException()
                     : e;
         }
     }

@@ -36,45 +36,48 @@ public final class MicroRaftCode implements HostCode {
     }
 
     @Override
-    public Host start(HostName self, List<HostName> hosts, Map<String, String> parameters) {
+    public Host start(HostName ownHostName, List<HostName> hosts, Map<String, String> parameters) {
         throw new UnsupportedOperationException(
                 "start MicroRaft servers with MicroRaftServer instead");
     }
 
     @Override
     public Host restore(
-            HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state) {
-        return start(self, hosts, parameters);
+            HostName ownHostName,
+            List<HostName> hosts,
+            Map<String, String> parameters,
+            byte[] state) {
+        return start(ownHostName, hosts, parameters);
     }
 
     @Override
     public ClientSession session(
-            HostName self, List<HostName> hosts, Map<String, String> parameters) {
-        return new NumberedSession(hosts, new Wording());
+            HostName ownHostName, List<HostName> hosts, Map<String, String> parameters) {
+        return new NumberedSession(hosts, new MessageCodec());
     }
 
     /// Encodes a request or response with its sequence number.
-    static byte[] numbered(long number, byte[] content) {
-        return ByteBuffer.allocate(Long.BYTES + content.length)
-                .putLong(number)
-                .put(content)
+    static byte[] withSequenceNumber(long sequenceNumber, byte[] payload) {
+        return ByteBuffer.allocate(Long.BYTES + payload.length)
+                .putLong(sequenceNumber)
+                .put(payload)
                 .array();
     }
 
-    private static final class Wording implements NumberedSession.Wording {
+    private static final class MessageCodec implements NumberedSession.Wording {
 
         @Override
-        public byte[] request(long number, byte[] content) {
-            return numbered(number, content);
+        public byte[] request(long sequenceNumber, byte[] payload) {
+            return withSequenceNumber(sequenceNumber, payload);
         }
 
         @Override
         public Optional<NumberedSession.Answer> answer(byte[] message) {
             var bytes = ByteBuffer.wrap(message);
-            var number = bytes.getLong();
-            var content = new byte[bytes.remaining()];
-            bytes.get(content);
-            return Optional.of(new NumberedSession.Answer(number, content));
+            var sequenceNumber = bytes.getLong();
+            var payload = new byte[bytes.remaining()];
+            bytes.get(payload);
+            return Optional.of(new NumberedSession.Answer(sequenceNumber, payload));
         }
     }
 }

@@ -34,64 +34,65 @@ import java.util.function.Consumer;
 /// servers. It runs on the transport's I/O thread.
 public final class MicroRaftServer implements Transport.Listener {
 
-    private static final String GROUP = "counter";
-    private static final RaftConfig CONFIGURATION =
+    private static final String RAFT_GROUP_ID = "counter";
+    private static final RaftConfig RAFT_CONFIG =
             RaftConfig.newBuilder().setMaxPendingLogEntryCount(100_000).build();
 
-    private final HostName self;
+    private final HostName ownHostName;
     private final TcpTransport transport;
-    private final RaftMessages messages;
-    private final RaftNode node;
-    private final Set<HostName> connected = new HashSet<>();
+    private final RaftMessageCodec messageCodec;
+    private final RaftNode raftNode;
+    private final Set<HostName> connectedPeers = new HashSet<>();
 
     /// Identifies a member of the Raft group by its host name.
-    private record Member(HostName host) implements RaftEndpoint {
+    private record RaftMember(HostName host) implements RaftEndpoint {
         @Override
         public Object getId() {
             return host.toString();
         }
     }
 
-    private MicroRaftServer(HostName self, ClusterConfiguration configuration) throws IOException {
-        this.self = self;
-        transport = TcpTransport.listen(self, configuration);
-        var members = configuration.servers().stream().map(Member::new).toList();
-        messages = new RaftMessages(GROUP, members, new DefaultRaftModelFactory());
-        node =
+    private MicroRaftServer(HostName ownHostName, ClusterConfiguration configuration)
+            throws IOException {
+        this.ownHostName = ownHostName;
+        transport = TcpTransport.listen(ownHostName, configuration);
+        var members = configuration.servers().stream().map(RaftMember::new).toList();
+        messageCodec = new RaftMessageCodec(RAFT_GROUP_ID, members, new DefaultRaftModelFactory());
+        raftNode =
                 RaftNode.newBuilder()
-                        .setGroupId(GROUP)
-                        .setLocalEndpoint(new Member(self))
+                        .setGroupId(RAFT_GROUP_ID)
+                        .setLocalEndpoint(new RaftMember(ownHostName))
                         .setInitialGroupMembers(List.copyOf(members))
-                        .setConfig(CONFIGURATION)
+                        .setConfig(RAFT_CONFIG)
                         .setExecutor(new TransportThreadExecutor(transport))
                         .setTransport(new RaftTransport())
-                        .setStateMachine(new Counter())
+                        .setStateMachine(new CounterStateMachine())
                         .build();
         transport.start(
                 configuration,
                 new TcpTransport.Runner(this, _ -> flushTransport(), Throwable::printStackTrace));
-        var _ = node.start();
+        var _ = raftNode.start();
     }
 
     /// @param args `--host NAME --config FILE`
     static void main(String[] args) throws Exception {
         var configuration = ClusterConfiguration.read(Path.of(args[3]), new MicroRaftCode());
-        var self =
+        var ownHostName =
                 configuration.servers().stream()
                         .filter(host -> host.toString().equals(args[1]))
                         .findFirst()
                         .orElseThrow();
-        var server = new MicroRaftServer(self, configuration);
+        var server = new MicroRaftServer(ownHostName, configuration);
         var _ =
                 StatusPage.open(
-                        configuration.statusPort(self),
-                        self.toString(),
+                        configuration.statusPort(ownHostName),
+                        ownHostName.toString(),
                         () ->
                                 Map.of(
                                         "process",
                                         ProcessUse.now(),
                                         "state",
-                                        Map.of("term", server.node.getTerm().toString())));
+                                        Map.of("term", server.raftNode.getTerm().toString())));
     }
 
     private long flushTransport() {
@@ -101,30 +102,31 @@ public final class MicroRaftServer implements Transport.Listener {
 
     @Override
     public void connected(HostName peer) {
-        connected.add(peer);
+        connectedPeers.add(peer);
     }
 
     @Override
     public void received(HostName source, byte[] frame) {
-        if (source.role().equals(self.role())) {
+        if (source.role().equals(ownHostName.role())) {
             try {
-                node.handle(messages.decode(frame));
+                raftNode.handle(messageCodec.decode(frame));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
             return;
         }
-        long number = ByteBuffer.wrap(frame).getLong();
+        long sequenceNumber = ByteBuffer.wrap(frame).getLong();
         var request = Arrays.copyOfRange(frame, Long.BYTES, frame.length);
         var _ =
-                node.<Long>replicate(request)
+                raftNode.<Long>replicate(request)
                         .whenComplete((response, failure) -> {
                             if (failure == null) {
-                                var text = response.getResult().toString();
+                                var responseText = response.getResult().toString();
                                 transport.send(
                                         source,
-                                        MicroRaftCode.numbered(
-                                                number, text.getBytes(StandardCharsets.UTF_8)));
+                                        MicroRaftCode.withSequenceNumber(
+                                                sequenceNumber,
+                                                responseText.getBytes(StandardCharsets.UTF_8)));
                             }
                         });
     }
@@ -134,7 +136,7 @@ public final class MicroRaftServer implements Transport.Listener {
         @Override
         public void send(RaftEndpoint target, RaftMessage message) {
             try {
-                transport.send(((Member) target).host(), messages.encode(message));
+                transport.send(((RaftMember) target).host(), messageCodec.encode(message));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -142,7 +144,7 @@ public final class MicroRaftServer implements Transport.Listener {
 
         @Override
         public boolean isReachable(RaftEndpoint endpoint) {
-            return connected.contains(((Member) endpoint).host());
+            return connectedPeers.contains(((RaftMember) endpoint).host());
         }
     }
 
@@ -150,7 +152,7 @@ public final class MicroRaftServer implements Transport.Listener {
     private static final class TransportThreadExecutor implements RaftNodeExecutor {
 
         private final TcpTransport transport;
-        private final ScheduledExecutorService timer =
+        private final ScheduledExecutorService scheduler =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("timer").factory());
 
@@ -175,33 +177,33 @@ public final class MicroRaftServer implements Transport.Listener {
 
         @Override
         public void schedule(Runnable task, long delay, TimeUnit unit) {
-            var _ = timer.schedule(() -> submit(task), delay, unit);
+            var _ = scheduler.schedule(() -> submit(task), delay, unit);
         }
     }
 
     /// The replicated state machine, which counts client requests.
-    private static final class Counter implements StateMachine {
+    private static final class CounterStateMachine implements StateMachine {
 
-        private long count;
+        private long requestCount;
 
         @Override
         public Object runOperation(long commitIndex, Object operation) {
-            return operation instanceof byte[] ? ++count : count;
+            return operation instanceof byte[] ? ++requestCount : requestCount;
         }
 
         @Override
-        public void takeSnapshot(long commitIndex, Consumer<Object> chunks) {
-            chunks.accept(count);
+        public void takeSnapshot(long commitIndex, Consumer<Object> snapshotChunks) {
+            snapshotChunks.accept(requestCount);
         }
 
         @Override
-        public void installSnapshot(long commitIndex, List<Object> chunks) {
-            count = (Long) chunks.getFirst();
+        public void installSnapshot(long commitIndex, List<Object> snapshotChunks) {
+            requestCount = (Long) snapshotChunks.getFirst();
         }
 
         @Override
         public Object getNewTermOperation() {
-            return RaftMessages.NoOp.INSTANCE;
+            return RaftMessageCodec.NoOp.INSTANCE;
         }
     }
 }

@@ -30,52 +30,54 @@ import java.util.Map;
 /// Arguments: a folder for compiled servers, and an output file for the results as JSON.
 public final class ServerSpeed {
 
-    private static final Duration WARM_UP = Duration.ofSeconds(20);
-    private static final Duration SHORT_WARM_UP = Duration.ofSeconds(1);
+    private static final Duration WARM_UP_TIME = Duration.ofSeconds(20);
+    private static final Duration SHORT_WARM_UP_TIME = Duration.ofSeconds(1);
     private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(4);
 
     /// No benchmark starts after this time, which bounds the duration of the suite.
-    private static final Duration LATEST_START = Duration.ofMinutes(5);
+    private static final Duration LATEST_BENCHMARK_START = Duration.ofMinutes(5);
 
-    private static final int ROUNDS = 3;
-    private static final int CLIENTS = 64;
-    private static final int MANY_CLIENTS = 1000;
-    private static final int FEW_KEYS = 100;
-    private static final int MANY_KEYS = 100_000;
+    private static final int ROUND_COUNT = 3;
+    private static final int CLIENT_COUNT = 64;
+    private static final int LARGE_CLIENT_COUNT = 1000;
+    private static final int SMALL_KEY_COUNT = 100;
+    private static final int LARGE_KEY_COUNT = 100_000;
     private static final int VALUE_BYTES = 128;
 
     /// Heartbeats are so infrequent that logs grow to about 5,000 votes.
-    private static final Map<String, String> LONG_LOGS =
+    private static final Map<String, String> LONG_LOG_PARAMETERS =
             Map.of("application", "key_value", "heartbeatPeriod", "1000");
 
-    private static final String IN_MEMORY = "IronRSL in memory, 64 clients";
-    private static final String ON_DISK = "IronRSL on disk, 64 clients";
-    private static final String MICRO_RAFT = "MicroRaft 0.7 in memory, 64 clients";
-    private static final String KV_SET = "IronKV in memory, SET, 64 clients";
-    private static final String KV_GET = "IronKV in memory, GET, 64 clients";
-    private static final String FEW_KEYS_ROW = "IronRSL on disk, 100 keys, 64 clients";
-    private static final String MANY_KEYS_ROW =
+    private static final String IN_MEMORY_LABEL = "IronRSL in memory, 64 clients";
+    private static final String ON_DISK_LABEL = "IronRSL on disk, 64 clients";
+    private static final String MICRO_RAFT_LABEL = "MicroRaft 0.7 in memory, 64 clients";
+    private static final String KV_SET_LABEL = "IronKV in memory, SET, 64 clients";
+    private static final String KV_GET_LABEL = "IronKV in memory, GET, 64 clients";
+    private static final String FEW_KEYS_LABEL = "IronRSL on disk, 100 keys, 64 clients";
+    private static final String MANY_KEYS_LABEL =
             "IronRSL on disk, 100,000 keys of 128 bytes, 1,000 clients";
 
-    private static final Workload INCREMENT = Workload.fixed(bytes("increment"));
+    private static final Workload INCREMENT_WORKLOAD = Workload.fixed(utf8Bytes("increment"));
 
     private final long startNanos = System.nanoTime();
-    private final Cluster.Program ironRsl;
-    private final Cluster.Program ironKv;
-    private final Cluster.Program microRaft;
-    private final Map<String, Figures> rates = new LinkedHashMap<>();
-    private final Map<String, Double> ratios = new LinkedHashMap<>();
+    private final BenchmarkCluster.ServerProgram ironRslProgram;
+    private final BenchmarkCluster.ServerProgram ironKvProgram;
+    private final BenchmarkCluster.ServerProgram microRaftProgram;
+    private final Map<String, BenchmarkFigures> figuresByLabel = new LinkedHashMap<>();
+    private final Map<String, Double> derivedMetrics = new LinkedHashMap<>();
 
-    private ServerSpeed(Path classCache) throws Exception {
-        ironRsl = generateProgram("iron-rsl", classCache);
-        ironKv = generateProgram("iron-kv", classCache);
-        microRaft = new Cluster.Program(new MicroRaftCode(), microRaftCommand(ironRsl.command()));
+    private ServerSpeed(Path classCacheFolder) throws Exception {
+        ironRslProgram = generateProgram("iron-rsl", classCacheFolder);
+        ironKvProgram = generateProgram("iron-kv", classCacheFolder);
+        microRaftProgram =
+                new BenchmarkCluster.ServerProgram(
+                        new MicroRaftCode(), microRaftCommand(ironRslProgram.command()));
     }
 
-    private static Cluster.Program generateProgram(String model, Path classCache)
-            throws IOException {
-        var servers = GeneratedServers.cached(Loader.load(model), classCache);
-        return new Cluster.Program(servers.code(), servers.command());
+    private static BenchmarkCluster.ServerProgram generateProgram(
+            String modelName, Path classCacheFolder) throws IOException {
+        var servers = GeneratedServers.cached(Loader.load(modelName), classCacheFolder);
+        return new BenchmarkCluster.ServerProgram(servers.code(), servers.command());
     }
 
     /// Returns a command that starts a MicroRaft server. The JVM options and class path are
@@ -87,126 +89,147 @@ public final class ServerSpeed {
     }
 
     /// One benchmark of the suite. Its failure does not stop the others.
-    private interface Task {
+    private interface BenchmarkTask {
         void run() throws Exception;
     }
 
     static void main(String[] arguments) throws Exception {
-        var speed = new ServerSpeed(Path.of(arguments[0]));
-        speed.runIfTimeRemains(
-                "Comparison with MicroRaft, 64 clients", speed::compareWithMicroRaft);
-        speed.runIfTimeRemains("IronKV", speed::keyValueStore);
-        speed.runIfTimeRemains("Large state", speed::measureLargeState);
-        System.out.println(speed.markdownTables());
-        Files.writeString(Path.of(arguments[1]), speed.json());
+        var benchmarkSuite = new ServerSpeed(Path.of(arguments[0]));
+        benchmarkSuite.runIfTimeRemains(
+                "Comparison with MicroRaft, 64 clients", benchmarkSuite::compareWithMicroRaft);
+        benchmarkSuite.runIfTimeRemains("IronKV", benchmarkSuite::measureKeyValueStore);
+        benchmarkSuite.runIfTimeRemains("Large state", benchmarkSuite::measureLargeState);
+        System.out.println(benchmarkSuite.markdownTables());
+        Files.writeString(Path.of(arguments[1]), benchmarkSuite.resultsAsJson());
     }
 
-    private void runIfTimeRemains(String name, Task task) {
-        if (System.nanoTime() - startNanos > LATEST_START.toNanos()) {
-            System.err.println("Skipped because the time limit was reached: " + name);
+    private void runIfTimeRemains(String benchmarkName, BenchmarkTask task) {
+        if (System.nanoTime() - startNanos > LATEST_BENCHMARK_START.toNanos()) {
+            System.err.println("Skipped because the time limit was reached: " + benchmarkName);
             return;
         }
-        System.err.println(name + " …");
+        System.err.println(benchmarkName + " …");
         try {
             task.run();
         } catch (Exception e) {
-            System.err.println("Benchmark failed: " + name);
+            System.err.println("Benchmark failed: " + benchmarkName);
             e.printStackTrace();
         }
     }
 
     private void compareWithMicroRaft() throws Exception {
-        try (var memory = ironRsl.start(Map.of(), false, INCREMENT);
-                var disk = ironRsl.start(Map.of(), true, INCREMENT);
-                var baseline = microRaft.start(Map.of(), false, INCREMENT)) {
-            var systems = new LinkedHashMap<String, Cluster>();
-            systems.put(IN_MEMORY, memory);
-            systems.put(MICRO_RAFT, baseline);
-            systems.put(ON_DISK, disk);
-            measureAlternately(systems);
-            compare("IronRSL / MicroRaft", IN_MEMORY, MICRO_RAFT);
-            compare("on disk / in memory", ON_DISK, IN_MEMORY);
-            rates.put(
+        try (var inMemoryCluster =
+                        ironRslProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD);
+                var onDiskCluster =
+                        ironRslProgram.startCluster(Map.of(), true, INCREMENT_WORKLOAD);
+                var microRaftCluster =
+                        microRaftProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD)) {
+            var clustersByLabel = new LinkedHashMap<String, BenchmarkCluster>();
+            clustersByLabel.put(IN_MEMORY_LABEL, inMemoryCluster);
+            clustersByLabel.put(MICRO_RAFT_LABEL, microRaftCluster);
+            clustersByLabel.put(ON_DISK_LABEL, onDiskCluster);
+            measureAlternately(clustersByLabel);
+            recordThroughputRatio("IronRSL / MicroRaft", IN_MEMORY_LABEL, MICRO_RAFT_LABEL);
+            recordThroughputRatio("on disk / in memory", ON_DISK_LABEL, IN_MEMORY_LABEL);
+            figuresByLabel.put(
                     "IronRSL in memory, 1 client",
-                    memory.measure(1, SHORT_WARM_UP, MEASUREMENT_TIME));
-            runIfTimeRemains("Leader failover", () -> killLeaders(disk));
+                    inMemoryCluster.measure(1, SHORT_WARM_UP_TIME, MEASUREMENT_TIME));
+            runIfTimeRemains("Leader failover", () -> measureFailover(onDiskCluster));
         }
     }
 
-    private void keyValueStore() throws Exception {
-        try (var cluster = ironKv.start(Map.of(), false, randomKeyWorkload("%d=%d"))) {
-            rates.put(KV_SET, cluster.measure(CLIENTS, WARM_UP, MEASUREMENT_TIME));
-            rates.put(
-                    KV_GET,
+    private void measureKeyValueStore() throws Exception {
+        try (var cluster =
+                ironKvProgram.startCluster(Map.of(), false, randomKeyWorkload("%d=%d"))) {
+            figuresByLabel.put(
+                    KV_SET_LABEL, cluster.measure(CLIENT_COUNT, WARM_UP_TIME, MEASUREMENT_TIME));
+            figuresByLabel.put(
+                    KV_GET_LABEL,
                     cluster.withWorkload(randomKeyWorkload("%d"))
-                            .measure(CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
+                            .measure(CLIENT_COUNT, SHORT_WARM_UP_TIME, MEASUREMENT_TIME));
         }
     }
 
-    private static Workload randomKeyWorkload(String request) {
-        return random -> bytes(request.formatted(random.nextInt(FEW_KEYS), random.nextInt(1000)));
+    private static Workload randomKeyWorkload(String requestFormat) {
+        return random ->
+                utf8Bytes(
+                        requestFormat.formatted(
+                                random.nextInt(SMALL_KEY_COUNT), random.nextInt(1000)));
     }
 
-    private void killLeaders(Cluster cluster) throws Exception {
-        var gaps = new Outages(cluster).failoverGaps(ROUNDS);
-        ratios.put("seconds without an answer when the leader is killed", median(gaps));
+    private void measureFailover(BenchmarkCluster cluster) throws Exception {
+        var outageSeconds = new OutageBenchmark(cluster).measureFailoverSeconds(ROUND_COUNT);
+        derivedMetrics.put(
+                "seconds without an answer when the leader is killed", median(outageSeconds));
     }
 
     private void measureLargeState() throws Exception {
-        try (var cluster = ironRsl.start(LONG_LOGS, true, putWorkload(FEW_KEYS))) {
-            rates.put(FEW_KEYS_ROW, cluster.measure(CLIENTS, WARM_UP, MEASUREMENT_TIME));
-            var manyKeysCluster = cluster.withWorkload(putWorkload(MANY_KEYS));
-            manyKeysCluster.measure(MANY_CLIENTS, WARM_UP, MEASUREMENT_TIME);
-            rates.put(
-                    MANY_KEYS_ROW,
-                    manyKeysCluster.measure(MANY_CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
-            compare("throughput ratio, 100,000 keys to 100 keys", MANY_KEYS_ROW, FEW_KEYS_ROW);
-            ratios.put(
+        try (var cluster =
+                ironRslProgram.startCluster(
+                        LONG_LOG_PARAMETERS, true, putWorkload(SMALL_KEY_COUNT))) {
+            figuresByLabel.put(
+                    FEW_KEYS_LABEL, cluster.measure(CLIENT_COUNT, WARM_UP_TIME, MEASUREMENT_TIME));
+            var manyKeysCluster = cluster.withWorkload(putWorkload(LARGE_KEY_COUNT));
+            manyKeysCluster.measure(LARGE_CLIENT_COUNT, WARM_UP_TIME, MEASUREMENT_TIME);
+            figuresByLabel.put(
+                    MANY_KEYS_LABEL,
+                    manyKeysCluster.measure(
+                            LARGE_CLIENT_COUNT, SHORT_WARM_UP_TIME, MEASUREMENT_TIME));
+            recordThroughputRatio(
+                    "throughput ratio, 100,000 keys to 100 keys", MANY_KEYS_LABEL, FEW_KEYS_LABEL);
+            derivedMetrics.put(
                     "seconds until a replica that was killed has caught up",
-                    new Outages(manyKeysCluster).secondsToCatchUp(MEASUREMENT_TIME));
+                    new OutageBenchmark(manyKeysCluster).secondsToCatchUp(MEASUREMENT_TIME));
         }
     }
 
     /// Measures the systems in alternating rounds, so that background load affects them
     /// equally, and records the median of each.
-    private void measureAlternately(Map<String, Cluster> systems) throws Exception {
-        ListMultimap<String, Figures> results =
+    private void measureAlternately(Map<String, BenchmarkCluster> clustersByLabel)
+            throws Exception {
+        ListMultimap<String, BenchmarkFigures> measurementsByLabel =
                 MultimapBuilder.linkedHashKeys().arrayListValues().build();
-        for (var system : systems.values()) {
-            system.measure(CLIENTS, WARM_UP, SHORT_WARM_UP);
+        for (var measuredCluster : clustersByLabel.values()) {
+            measuredCluster.measure(CLIENT_COUNT, WARM_UP_TIME, SHORT_WARM_UP_TIME);
         }
-        for (int round = 0; round < ROUNDS; round++) {
-            for (var system : systems.entrySet()) {
-                results.put(
-                        system.getKey(),
-                        system.getValue().measure(CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
+        for (int round = 0; round < ROUND_COUNT; round++) {
+            for (var measuredCluster : clustersByLabel.entrySet()) {
+                measurementsByLabel.put(
+                        measuredCluster.getKey(),
+                        measuredCluster
+                                .getValue()
+                                .measure(CLIENT_COUNT, SHORT_WARM_UP_TIME, MEASUREMENT_TIME));
             }
         }
-        Multimaps.asMap(results)
-                .forEach((name, figures) -> rates.put(name, Figures.median(figures)));
+        Multimaps.asMap(measurementsByLabel)
+                .forEach((label, figures) ->
+                        figuresByLabel.put(label, BenchmarkFigures.medianByThroughput(figures)));
     }
 
-    private static Workload putWorkload(int keys) {
-        var value = "v".repeat(VALUE_BYTES);
-        return random -> bytes("%d=%s".formatted(random.nextInt(keys), value));
+    private static Workload putWorkload(int keyCount) {
+        var storedValue = "v".repeat(VALUE_BYTES);
+        return random -> utf8Bytes("%d=%s".formatted(random.nextInt(keyCount), storedValue));
     }
 
-    private static byte[] bytes(String text) {
+    private static byte[] utf8Bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static double median(List<Double> values) {
-        var sorted = Doubles.toArray(values);
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+        var sortedValues = Doubles.toArray(values);
+        Arrays.sort(sortedValues);
+        return sortedValues[sortedValues.length / 2];
     }
 
     /// Records the throughput ratio of the first measurement to the second, if both exist.
-    private void compare(String name, String firstName, String secondName) {
-        var firstFigures = rates.get(firstName);
-        var secondFigures = rates.get(secondName);
-        if (firstFigures != null && secondFigures != null) {
-            ratios.put(name, firstFigures.requestsPerSecond() / secondFigures.requestsPerSecond());
+    private void recordThroughputRatio(
+            String ratioLabel, String numeratorLabel, String denominatorLabel) {
+        var numeratorFigures = figuresByLabel.get(numeratorLabel);
+        var denominatorFigures = figuresByLabel.get(denominatorLabel);
+        if (numeratorFigures != null && denominatorFigures != null) {
+            derivedMetrics.put(
+                    ratioLabel,
+                    numeratorFigures.requestsPerSecond() / denominatorFigures.requestsPerSecond());
         }
     }
 
@@ -214,22 +237,22 @@ public final class ServerSpeed {
         var lines = new ArrayList<String>();
         lines.add("| | requests/s | p50 | p99 | server CPU per request |");
         lines.add("|---|---|---|---|---|");
-        rates.forEach((name, figures) -> lines.add(figures.row(name)));
+        figuresByLabel.forEach((label, figures) -> lines.add(figures.toMarkdownRow(label)));
         lines.add("");
         lines.add("| | |");
         lines.add("|---|---|");
-        ratios.forEach((name, value) ->
-                lines.add(String.format(Locale.ROOT, "| %s | %.2f |", name, value)));
+        derivedMetrics.forEach((label, value) ->
+                lines.add(String.format(Locale.ROOT, "| %s | %.2f |", label, value)));
         return String.join("\n", lines);
     }
 
-    private String json() {
+    private String resultsAsJson() {
         var json = new JsonObject();
         var ratesJson = new JsonObject();
-        rates.forEach((name, figures) -> ratesJson.add(name, figures.json()));
+        figuresByLabel.forEach((label, figures) -> ratesJson.add(label, figures.toJson()));
         json.add("rates", ratesJson);
         var ratiosJson = new JsonObject();
-        ratios.forEach(ratiosJson::addProperty);
+        derivedMetrics.forEach(ratiosJson::addProperty);
         json.add("ratios", ratiosJson);
         return new GsonBuilder().setPrettyPrinting().create().toJson(json) + "\n";
     }

@@ -19,80 +19,95 @@ import java.util.concurrent.Callable;
 /// The argument is a directory for compiled servers.
 public final class StoreComparison {
 
-    private static final int CLIENTS = 64;
-    private static final int REQUESTS = 100_000;
-    private static final int WARM_UP_REQUESTS = 400_000;
-    private static final int ROUNDS = 3;
-    private static final Duration TIME = Duration.ofSeconds(4);
-    private static final Map<String, String> KEY_VALUE = Map.of("application", "key_value");
-    private static final Workload SET =
+    private static final int CLIENT_COUNT = 64;
+    private static final int REQUEST_COUNT = 100_000;
+    private static final int WARM_UP_REQUEST_COUNT = 400_000;
+    private static final int ROUND_COUNT = 3;
+    private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(4);
+    private static final Map<String, String> KEY_VALUE_PARAMETERS =
+            Map.of("application", "key_value");
+    private static final Workload SET_WORKLOAD =
             Workload.fixed("key:__rand_int__=xxx".getBytes(StandardCharsets.UTF_8));
 
     private StoreComparison() {}
 
     static void main(String[] arguments) throws Exception {
         var servers = GeneratedServers.cached(Loader.load("iron-rsl"), Path.of(arguments[0]));
-        var program = new Cluster.Program(servers.code(), servers.command());
+        var program = new BenchmarkCluster.ServerProgram(servers.code(), servers.command());
         System.out.println("| | requests/s | p50 | p99 | server CPU per request | ratio |");
         System.out.println("|---|---|---|---|---|---|");
-        try (var redis = Redis.start();
-                var cluster = program.start(KEY_VALUE, false, SET)) {
-            var coldStartFigures = benchmarkSet(cluster, REQUESTS);
-            benchmarkSet(cluster, WARM_UP_REQUESTS - REQUESTS);
-            var baseline =
-                    compare(
+        try (var redis = RedisServer.start();
+                var cluster = program.startCluster(KEY_VALUE_PARAMETERS, false, SET_WORKLOAD)) {
+            var coldStartFigures = benchmarkSetCommand(cluster, REQUEST_COUNT);
+            benchmarkSetCommand(cluster, WARM_UP_REQUEST_COUNT - REQUEST_COUNT);
+            var baselineFigures =
+                    compareWithOtherSystem(
                             cluster,
                             "in memory",
                             "Redis, no persistence",
-                            () -> redis.measure(CLIENTS, REQUESTS));
-            print("IronRSL in memory, first 100,000 requests", coldStartFigures, baseline);
-            print(
+                            () -> redis.measure(CLIENT_COUNT, REQUEST_COUNT));
+            printRow(
+                    "IronRSL in memory, first 100,000 requests", coldStartFigures, baselineFigures);
+            printRow(
                     "IronRSL in memory, Java clients",
-                    cluster.measure(CLIENTS, CLIENTS, Duration.ofSeconds(20), TIME),
-                    baseline);
+                    cluster.measure(
+                            CLIENT_COUNT, CLIENT_COUNT, Duration.ofSeconds(20), MEASUREMENT_TIME),
+                    baselineFigures);
         }
-        try (var cluster = program.start(KEY_VALUE, true, SET);
-                var etcd = new Etcd(cluster.folder())) {
-            benchmarkSet(cluster, WARM_UP_REQUESTS);
-            compare(cluster, "durable", "etcd, three nodes", () -> etcd.measure(CLIENTS, TIME));
+        try (var cluster = program.startCluster(KEY_VALUE_PARAMETERS, true, SET_WORKLOAD);
+                var etcd = new EtcdCluster(cluster.dataFolder())) {
+            benchmarkSetCommand(cluster, WARM_UP_REQUEST_COUNT);
+            compareWithOtherSystem(
+                    cluster,
+                    "durable",
+                    "etcd, three nodes",
+                    () -> etcd.measure(CLIENT_COUNT, MEASUREMENT_TIME));
         }
     }
 
     /// Measures IronRSL and another system alternately, prints both medians, and returns the
     /// other system's median.
-    private static Figures compare(
-            Cluster cluster, String mode, String name, Callable<Figures> measureOtherSystem)
+    private static BenchmarkFigures compareWithOtherSystem(
+            BenchmarkCluster cluster,
+            String storageModeLabel,
+            String otherSystemLabel,
+            Callable<BenchmarkFigures> measureOtherSystem)
             throws Exception {
-        List<Figures> ironRslResults = new ArrayList<>();
-        List<Figures> otherResults = new ArrayList<>();
+        List<BenchmarkFigures> ironRslResults = new ArrayList<>();
+        List<BenchmarkFigures> otherResults = new ArrayList<>();
         measureOtherSystem.call();
-        for (int round = 0; round < ROUNDS; round++) {
-            ironRslResults.add(benchmarkSet(cluster, REQUESTS));
+        for (int round = 0; round < ROUND_COUNT; round++) {
+            ironRslResults.add(benchmarkSetCommand(cluster, REQUEST_COUNT));
             otherResults.add(measureOtherSystem.call());
         }
-        var baseline = Figures.median(otherResults);
-        print(name, baseline, baseline);
-        print("IronRSL " + mode, Figures.median(ironRslResults), baseline);
-        return baseline;
+        var baselineFigures = BenchmarkFigures.medianByThroughput(otherResults);
+        printRow(otherSystemLabel, baselineFigures, baselineFigures);
+        printRow(
+                "IronRSL " + storageModeLabel,
+                BenchmarkFigures.medianByThroughput(ironRslResults),
+                baselineFigures);
+        return baselineFigures;
     }
 
-    private static Figures benchmarkSet(Cluster cluster, int requests) throws IOException {
+    private static BenchmarkFigures benchmarkSetCommand(BenchmarkCluster cluster, int requestCount)
+            throws IOException {
         int port = cluster.servers().configuration().redis().orElseThrow();
         // The cluster's servers are the only child JVMs.
-        var java = ProcessHandle.current().info().command();
-        var servers =
+        var javaCommand = ProcessHandle.current().info().command();
+        var serverProcesses =
                 ProcessHandle.current()
                         .children()
-                        .filter(child -> child.info().command().equals(java))
+                        .filter(child -> child.info().command().equals(javaCommand))
                         .toList();
-        return Redis.benchmark(port, servers, CLIENTS, requests);
+        return RedisServer.runRedisBenchmark(port, serverProcesses, CLIENT_COUNT, requestCount);
     }
 
-    private static void print(String name, Figures figures, Figures baseline) {
+    private static void printRow(
+            String rowLabel, BenchmarkFigures figures, BenchmarkFigures baselineFigures) {
         System.out.printf(
                 Locale.ROOT,
                 "%s %.2f |%n",
-                figures.row(name),
-                figures.requestsPerSecond() / baseline.requestsPerSecond());
+                figures.toMarkdownRow(rowLabel),
+                figures.requestsPerSecond() / baselineFigures.requestsPerSecond());
     }
 }

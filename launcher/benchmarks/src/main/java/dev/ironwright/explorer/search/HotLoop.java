@@ -1,9 +1,9 @@
 package dev.ironwright.explorer.search;
 
-import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.samples.twophasecommit.TwoPhaseCommit;
@@ -30,61 +30,72 @@ import java.util.stream.Stream;
 @SuppressWarnings("NullAway.Init")
 public class HotLoop {
 
-    private static final int GENERATED = 58_146 - 1;
+    private static final int GENERATED_STATE_COUNT = 58_146 - 1;
 
-    private final ChunkLog log = ChunkLog.temporary(1 << 20);
-    private final List<Chunk> allStates = new ArrayList<>();
-    private Worker worker;
+    private final ChunkLog chunkLog = ChunkLog.createTemporary(1 << 20);
+    private final List<StateChunk> allStateChunks = new ArrayList<>();
+    private SearchWorker worker;
     private PackedLayout layout;
 
     @Setup
-    public void explore() {
-        var settings = Map.of("resourceManagers", "5");
-        var instance = Model.of(TwoPhaseCommit.class).within(settings, Optional.empty());
-        var tables = new Tables(instance);
-        var visited = new FingerprintSet();
-        worker = new Worker(tables, new NoClaims(), visited, new Findings(0, false), true);
-        var level = enqueueInitialStates(tables, visited);
-        while (!level.isEmpty()) {
-            allStates.addAll(level);
-            level = expand(level);
+    public void exploreStateSpace() {
+        var boundSettings = Map.of("resourceManagers", "5");
+        var modelInstance = Model.of(TwoPhaseCommit.class).within(boundSettings, Optional.empty());
+        var transitionTables = new Tables(modelInstance);
+        var visitedFingerprints = new FingerprintSet();
+        worker =
+                new SearchWorker(
+                        transitionTables,
+                        new NoClaimsMonitor(),
+                        visitedFingerprints,
+                        new SearchFindings(0, false),
+                        true);
+        var frontierChunks = enqueueInitialStates(transitionTables, visitedFingerprints);
+        while (!frontierChunks.isEmpty()) {
+            allStateChunks.addAll(frontierChunks);
+            frontierChunks = expandFrontier(frontierChunks);
         }
-        if (worker.generated() != GENERATED) {
+        if (worker.generatedStateCount() != GENERATED_STATE_COUNT) {
             throw new IllegalStateException(
-                    "unexpected number of generated states: " + worker.generated());
+                    "unexpected number of generated states: " + worker.generatedStateCount());
         }
     }
 
-    private List<Chunk> enqueueInitialStates(Tables tables, FingerprintSet visited) {
-        var writer = new Frontier.Writer(log, new PackedLayout(new int[0]));
-        for (var state : tables.initial()) {
-            var _ = visited.add(tables.fingerprint(state));
-            writer.add(tables.fingerprint(state), 0, state, tables.slots());
+    private List<StateChunk> enqueueInitialStates(
+            Tables transitionTables, FingerprintSet visitedFingerprints) {
+        var writer = new Frontier.Writer(chunkLog, new PackedLayout(new int[0]));
+        for (var state : transitionTables.initial()) {
+            var _ = visitedFingerprints.add(transitionTables.fingerprint(state));
+            writer.add(transitionTables.fingerprint(state), 0, state, transitionTables.slots());
         }
-        layout = writer.close();
-        return chunks(0);
+        layout = writer.finishAndGetLayout();
+        return chunksFrom(0);
     }
 
-    private List<Chunk> expand(List<Chunk> level) {
-        int firstChunk = log.chunks();
-        var chunks = level.iterator();
-        var writer = new Frontier.Writer(log, layout);
-        layout = worker.expand(() -> chunks.hasNext() ? chunks.next() : null, writer, () -> true);
-        return chunks(firstChunk);
+    private List<StateChunk> expandFrontier(List<StateChunk> frontierChunks) {
+        int firstChunkIndex = chunkLog.chunkCount();
+        var chunkIterator = frontierChunks.iterator();
+        var writer = new Frontier.Writer(chunkLog, layout);
+        layout =
+                worker.expand(
+                        () -> chunkIterator.hasNext() ? chunkIterator.next() : null,
+                        writer,
+                        () -> true);
+        return chunksFrom(firstChunkIndex);
     }
 
-    private List<Chunk> chunks(int firstChunk) {
-        var frontier = new Frontier(log, firstChunk, log.chunks());
-        return Stream.generate(frontier::take).takeWhile(Objects::nonNull).toList();
+    private List<StateChunk> chunksFrom(int firstChunkIndex) {
+        var frontier = new Frontier(chunkLog, firstChunkIndex, chunkLog.chunkCount());
+        return Stream.generate(frontier::takeNextChunk).takeWhile(Objects::nonNull).toList();
     }
 
     /// Expands every state of the already visited state space.
     @Benchmark
-    @OperationsPerInvocation(GENERATED)
+    @OperationsPerInvocation(GENERATED_STATE_COUNT)
     public int successors() {
-        return expand(allStates).size();
+        return expandFrontier(allStateChunks).size();
     }
 
     /// A monitor that checks no claims, so that only the search is measured.
-    private record NoClaims() implements DefaultMonitor {}
+    private record NoClaimsMonitor() implements DefaultMonitor {}
 }

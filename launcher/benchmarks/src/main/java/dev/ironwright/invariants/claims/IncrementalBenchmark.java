@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.loader.Loader;
@@ -32,53 +32,61 @@ public final class IncrementalBenchmark {
     private IncrementalBenchmark() {}
 
     /// The number of states, number of invariant evaluations and duration of one check.
-    private record Cost(long states, long tuples, double seconds) {}
+    private record CheckCost(long stateCount, long evaluationCount, double elapsedSeconds) {}
 
     public static void main(String[] arguments) {
-        var settings = new HashMap<String, String>();
-        var loaded = Loader.load(arguments[0]);
-        settings.putAll(loaded.variant().map(Variant::settings).orElse(Map.of()));
+        var boundSettings = new HashMap<String, String>();
+        var loadedModel = Loader.load(arguments[0]);
+        boundSettings.putAll(loadedModel.variant().map(Variant::settings).orElse(Map.of()));
         for (var setting : Arrays.asList(arguments).subList(1, arguments.length)) {
             var nameAndValue = setting.split("=", 2);
-            settings.put(nameAndValue[0], nameAndValue[1]);
+            boundSettings.put(nameAndValue[0], nameAndValue[1]);
         }
-        var claims =
-                loaded.model().claims().stream()
+        var invariantNames =
+                loadedModel.model().claims().stream()
                         .filter(it -> it.is(Invariant.class) || it.is(Witnessed.class))
                         .map(it -> it.name())
                         .toList();
-        var instance = loaded.model().claiming(claims).within(settings, Optional.empty());
-        var cachedCost = median(() -> cost(instance, it -> it));
-        var uncachedCost = median(() -> cost(instance, it -> new UncachedMonitor(it)));
+        var modelInstance =
+                loadedModel
+                        .model()
+                        .claiming(invariantNames)
+                        .within(boundSettings, Optional.empty());
+        var cachedCost = medianOfThreeRuns(() -> measureCheckCost(modelInstance, it -> it));
+        var uncachedCost =
+                medianOfThreeRuns(
+                        () -> measureCheckCost(modelInstance, it -> new UncachedMonitor(it)));
         System.out.println(
                 String.format(
                         Locale.ROOT,
                         "| %s | %,d | %,d | %,d | %,.0f × | %.2f s | %.2f s | %.1f × |",
                         String.join(" ", arguments),
-                        cachedCost.states,
-                        cachedCost.tuples,
-                        uncachedCost.tuples,
-                        (double) uncachedCost.tuples / cachedCost.tuples,
-                        cachedCost.seconds,
-                        uncachedCost.seconds,
-                        uncachedCost.seconds / cachedCost.seconds));
+                        cachedCost.stateCount,
+                        cachedCost.evaluationCount,
+                        uncachedCost.evaluationCount,
+                        (double) uncachedCost.evaluationCount / cachedCost.evaluationCount,
+                        cachedCost.elapsedSeconds,
+                        uncachedCost.elapsedSeconds,
+                        uncachedCost.elapsedSeconds / cachedCost.elapsedSeconds));
     }
 
-    private static Cost median(Supplier<Cost> run) {
-        return Stream.generate(run)
+    private static CheckCost medianOfThreeRuns(Supplier<CheckCost> measureCost) {
+        return Stream.generate(measureCost)
                 .limit(3)
-                .sorted(Comparator.comparingDouble(Cost::seconds))
+                .sorted(Comparator.comparingDouble(CheckCost::elapsedSeconds))
                 .toList()
                 .get(1);
     }
 
-    private static Cost cost(Instance instance, Function<Claims, Monitor> monitorFactory) {
-        var tables = new Tables(instance);
-        var monitor = monitorFactory.apply(new Claims(tables));
+    private static CheckCost measureCheckCost(
+            Instance modelInstance, Function<ClaimMonitor, Monitor> monitorFactory) {
+        var transitionTables = new Tables(modelInstance);
+        var monitor = monitorFactory.apply(new ClaimMonitor(transitionTables));
         var plan = Plan.DEFAULT.withWorkers(1);
         var report =
-                Explorer.explore(tables, monitor, plan, new Control(), Progress.Listener.SILENT);
-        return new Cost(
+                Explorer.explore(
+                        transitionTables, monitor, plan, new Control(), Progress.Listener.SILENT);
+        return new CheckCost(
                 report.census().distinct(),
                 Arrays.stream(monitor.tuples()).sum(),
                 report.census().elapsed().toMillis() / 1e3);

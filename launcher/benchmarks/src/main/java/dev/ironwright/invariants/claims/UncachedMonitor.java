@@ -2,18 +2,18 @@ package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.invariants.Constrained;
-import dev.ironwright.invariants.claims.monitor.Claims;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
 
 /// The baseline for benchmarking incremental invariant checking: evaluates each invariant for
 /// all argument tuples in every state.
-record UncachedMonitor(Claims claims) implements Constrained {
+record UncachedMonitor(ClaimMonitor claims) implements Constrained {
 
     @Override
     public int violation(Arrival state) {
-        return claims.uncachedStateViolation(state.state());
+        return claims.firstViolationUncached(state.state());
     }
 
     @Override
@@ -22,7 +22,7 @@ record UncachedMonitor(Claims claims) implements Constrained {
     }
 
     @Override
-    public Claim failure(int claim, int @Nullable [] before, int[] after) {
-        return claims.failure(claim, before, after);
+    public Claim failure(int claimIndex, int @Nullable [] stateBefore, int[] stateAfter) {
+        return claims.failure(claimIndex, stateBefore, stateAfter);
     }
 }

@@ -17,15 +17,15 @@ import java.util.Set;
 final class HadoopFileSystem extends FileSystem {
 
     private final HadoopProvider provider;
-    private final org.apache.hadoop.fs.FileSystem files;
+    private final org.apache.hadoop.fs.FileSystem hadoopFileSystem;
 
-    HadoopFileSystem(HadoopProvider provider, org.apache.hadoop.fs.FileSystem files) {
+    HadoopFileSystem(HadoopProvider provider, org.apache.hadoop.fs.FileSystem hadoopFileSystem) {
         this.provider = provider;
-        this.files = files;
+        this.hadoopFileSystem = hadoopFileSystem;
     }
 
-    org.apache.hadoop.fs.FileSystem files() {
-        return files;
+    org.apache.hadoop.fs.FileSystem hadoopFileSystem() {
+        return hadoopFileSystem;
     }
 
     @Override
@@ -34,12 +34,13 @@ final class HadoopFileSystem extends FileSystem {
     }
 
     @Override
-    public Path getPath(String first, String... more) {
-        var names =
+    public Path getPath(String firstSegment, String... moreSegments) {
+        var pathSegments =
                 Splitter.on('/')
                         .omitEmptyStrings()
-                        .split(String.join("/", Lists.asList(first, more)));
-        return new HadoopPath(this, first.startsWith("/"), ImmutableList.copyOf(names));
+                        .split(String.join("/", Lists.asList(firstSegment, moreSegments)));
+        return new HadoopPath(
+                this, firstSegment.startsWith("/"), ImmutableList.copyOf(pathSegments));
     }
 
     @Override

@@ -14,53 +14,55 @@ import java.nio.file.WatchService;
 
 /// A path on a [HadoopFileSystem]. An absolute path prints as a fully qualified URL.
 ///
-/// @param names the elements; Hadoop has already resolved `.` and `..` in a URL
-record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<String> names)
+/// @param segments the elements; Hadoop has already resolved `.` and `..` in a URL
+record HadoopPath(
+        HadoopFileSystem fileSystem, boolean isAbsolutePath, ImmutableList<String> segments)
         implements Path {
 
-    static HadoopPath of(Path path) {
-        if (path instanceof HadoopPath hadoop) {
-            return hadoop;
+    static HadoopPath requireHadoopPath(Path path) {
+        if (path instanceof HadoopPath hadoopPath) {
+            return hadoopPath;
         }
         throw new ProviderMismatchException(path.toString());
     }
 
-    org.apache.hadoop.fs.Path toHadoop() {
-        var root = system.files().getUri();
+    org.apache.hadoop.fs.Path toNativeHadoopPath() {
+        var rootUri = fileSystem.hadoopFileSystem().getUri();
         return new org.apache.hadoop.fs.Path(
-                root.getScheme(), root.getAuthority(), "/" + String.join("/", names));
+                rootUri.getScheme(), rootUri.getAuthority(), "/" + String.join("/", segments));
     }
 
     @Override
     public HadoopFileSystem getFileSystem() {
-        return system;
+        return fileSystem;
     }
 
     @Override
     public boolean isAbsolute() {
-        return absolute;
+        return isAbsolutePath;
     }
 
     @Override
     public @Nullable Path getRoot() {
-        return absolute ? new HadoopPath(system, true, ImmutableList.of()) : null;
+        return isAbsolutePath ? new HadoopPath(fileSystem, true, ImmutableList.of()) : null;
     }
 
     @Override
     public @Nullable Path getFileName() {
-        return names.isEmpty() ? null : getName(names.size() - 1);
+        return segments.isEmpty() ? null : getName(segments.size() - 1);
     }
 
     @Override
     public @Nullable Path getParent() {
-        return names.size() > (absolute ? 0 : 1)
-                ? new HadoopPath(system, absolute, names.subList(0, names.size() - 1))
+        return segments.size() > (isAbsolutePath ? 0 : 1)
+                ? new HadoopPath(
+                        fileSystem, isAbsolutePath, segments.subList(0, segments.size() - 1))
                 : null;
     }
 
     @Override
     public int getNameCount() {
-        return names.size();
+        return segments.size();
     }
 
     @Override
@@ -69,20 +71,21 @@ record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<Strin
     }
 
     @Override
-    public Path subpath(int begin, int end) {
-        return new HadoopPath(system, false, names.subList(begin, end));
+    public Path subpath(int beginIndex, int endIndex) {
+        return new HadoopPath(fileSystem, false, segments.subList(beginIndex, endIndex));
     }
 
     @Override
-    public boolean startsWith(Path other) {
-        int count = Math.min(other.getNameCount(), names.size());
-        return new HadoopPath(system, absolute, names.subList(0, count)).equals(other);
+    public boolean startsWith(Path otherPath) {
+        int prefixLength = Math.min(otherPath.getNameCount(), segments.size());
+        return new HadoopPath(fileSystem, isAbsolutePath, segments.subList(0, prefixLength))
+                .equals(otherPath);
     }
 
     @Override
-    public boolean endsWith(Path other) {
-        int suffixStart = Math.max(0, names.size() - other.getNameCount());
-        return equals(other) || subpath(suffixStart, names.size()).equals(other);
+    public boolean endsWith(Path otherPath) {
+        int suffixStart = Math.max(0, segments.size() - otherPath.getNameCount());
+        return equals(otherPath) || subpath(suffixStart, segments.size()).equals(otherPath);
     }
 
     @Override
@@ -91,27 +94,30 @@ record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<Strin
     }
 
     @Override
-    public Path resolve(Path other) {
-        if (other.isAbsolute()) {
-            return other;
+    public Path resolve(Path otherPath) {
+        if (otherPath.isAbsolute()) {
+            return otherPath;
         }
-        var resolvedNames = ImmutableList.<String>builder().addAll(names).addAll(of(other).names);
-        return new HadoopPath(system, absolute, resolvedNames.build());
+        var resolvedSegments =
+                ImmutableList.<String>builder()
+                        .addAll(segments)
+                        .addAll(requireHadoopPath(otherPath).segments);
+        return new HadoopPath(fileSystem, isAbsolutePath, resolvedSegments.build());
     }
 
     @Override
-    public Path relativize(Path other) {
+    public Path relativize(Path otherPath) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public URI toUri() {
-        return toHadoop().toUri();
+        return toNativeHadoopPath().toUri();
     }
 
     @Override
     public Path toAbsolutePath() {
-        return new HadoopPath(system, true, names);
+        return new HadoopPath(fileSystem, true, segments);
     }
 
     @Override
@@ -126,12 +132,12 @@ record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<Strin
     }
 
     @Override
-    public int compareTo(Path other) {
-        return toString().compareTo(other.toString());
+    public int compareTo(Path otherPath) {
+        return toString().compareTo(otherPath.toString());
     }
 
     @Override
     public String toString() {
-        return absolute ? toHadoop().toString() : String.join("/", names);
+        return isAbsolutePath ? toNativeHadoopPath().toString() : String.join("/", segments);
     }
 }

@@ -44,7 +44,7 @@ import java.util.Set;
 /// are not supported.
 public final class HadoopProvider extends FileSystemProvider {
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final Configuration configuration;
 
@@ -56,7 +56,7 @@ public final class HadoopProvider extends FileSystemProvider {
     ///
     /// @throws IOException if the file system is unknown or not configured
     /// @throws IllegalArgumentException if the URL is malformed
-    public Path path(String url) throws IOException {
+    public Path pathOfUrl(String url) throws IOException {
         var path = new org.apache.hadoop.fs.Path(url);
         if ("file".equalsIgnoreCase(path.toUri().getScheme())) {
             return Path.of(path.toUri());
@@ -65,17 +65,17 @@ public final class HadoopProvider extends FileSystemProvider {
                 .getPath(path.toUri().getPath());
     }
 
-    private static org.apache.hadoop.fs.FileSystem files(Path path) {
-        return HadoopPath.of(path).system().files();
+    private static org.apache.hadoop.fs.FileSystem fileSystemOf(Path path) {
+        return HadoopPath.requireHadoopPath(path).fileSystem().hadoopFileSystem();
     }
 
-    private static org.apache.hadoop.fs.Path hadoop(Path path) {
-        return HadoopPath.of(path).toHadoop();
+    private static org.apache.hadoop.fs.Path toHadoopPath(Path path) {
+        return HadoopPath.requireHadoopPath(path).toNativeHadoopPath();
     }
 
-    private static FileStatus status(Path path) throws IOException {
+    private static FileStatus fileStatusOf(Path path) throws IOException {
         try {
-            return files(path).getFileStatus(hadoop(path));
+            return fileSystemOf(path).getFileStatus(toHadoopPath(path));
         } catch (FileNotFoundException _) {
             throw new NoSuchFileException(path.toString());
         }
@@ -83,25 +83,25 @@ public final class HadoopProvider extends FileSystemProvider {
 
     @Override
     public InputStream newInputStream(Path path, OpenOption... options) throws IOException {
-        return files(path).open(hadoop(path), BUFFER);
+        return fileSystemOf(path).open(toHadoopPath(path), BUFFER_BYTES);
     }
 
     @Override
     public OutputStream newOutputStream(Path path, OpenOption... options) throws IOException {
-        var flags = EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK);
+        var createFlags = EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK);
         if (!List.of(options).contains(StandardOpenOption.CREATE_NEW)) {
-            flags.add(CreateFlag.OVERWRITE);
+            createFlags.add(CreateFlag.OVERWRITE);
         }
-        var files = files(path);
-        var file = hadoop(path);
+        var hadoopFileSystem = fileSystemOf(path);
+        var hadoopPath = toHadoopPath(path);
         try {
-            return files.create(
-                    file,
+            return hadoopFileSystem.create(
+                    hadoopPath,
                     FsPermission.getFileDefault().applyUMask(FsPermission.getUMask(configuration)),
-                    flags,
-                    BUFFER,
-                    files.getDefaultReplication(file),
-                    files.getDefaultBlockSize(file),
+                    createFlags,
+                    BUFFER_BYTES,
+                    hadoopFileSystem.getDefaultReplication(hadoopPath),
+                    hadoopFileSystem.getDefaultBlockSize(hadoopPath),
                     null);
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException _) {
             throw new FileAlreadyExistsException(path.toString());
@@ -112,28 +112,30 @@ public final class HadoopProvider extends FileSystemProvider {
     /// systems, the target may be missing for a moment.
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
-        var files = files(source);
-        var from = hadoop(source);
-        var to = hadoop(target);
+        var hadoopFileSystem = fileSystemOf(source);
+        var sourceHadoopPath = toHadoopPath(source);
+        var targetHadoopPath = toHadoopPath(target);
         // Depending on the file system, rename replaces an existing target, fails or throws.
         try {
-            if (files.rename(from, to)) {
+            if (hadoopFileSystem.rename(sourceHadoopPath, targetHadoopPath)) {
                 return;
             }
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException _) {
             // The target is replaced below.
         }
-        if ("hdfs".equals(files.getUri().getScheme())) {
-            FileContext.getFileContext(files.getUri(), configuration)
-                    .rename(from, to, Options.Rename.OVERWRITE);
-        } else if (!files.exists(from) || !files.delete(to, false) || !files.rename(from, to)) {
+        if ("hdfs".equals(hadoopFileSystem.getUri().getScheme())) {
+            FileContext.getFileContext(hadoopFileSystem.getUri(), configuration)
+                    .rename(sourceHadoopPath, targetHadoopPath, Options.Rename.OVERWRITE);
+        } else if (!hadoopFileSystem.exists(sourceHadoopPath)
+                || !hadoopFileSystem.delete(targetHadoopPath, false)
+                || !hadoopFileSystem.rename(sourceHadoopPath, targetHadoopPath)) {
             throw new FileSystemException(source.toString(), target.toString(), "rename failed");
         }
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        if (!files(path).delete(hadoop(path), false)) {
+        if (!fileSystemOf(path).delete(toHadoopPath(path), false)) {
             checkAccess(path);
             throw new FileSystemException(path.toString(), null, "delete failed");
         }
@@ -141,7 +143,7 @@ public final class HadoopProvider extends FileSystemProvider {
 
     @Override
     public void createDirectory(Path folder, FileAttribute<?>... attributes) throws IOException {
-        if (!files(folder).mkdirs(hadoop(folder))) {
+        if (!fileSystemOf(folder).mkdirs(toHadoopPath(folder))) {
             throw new FileSystemException(folder.toString(), null, "cannot create the folder");
         }
     }
@@ -150,7 +152,7 @@ public final class HadoopProvider extends FileSystemProvider {
     public DirectoryStream<Path> newDirectoryStream(
             Path folder, DirectoryStream.Filter<? super Path> filter) throws IOException {
         var entries = new ArrayList<Path>();
-        for (var status : files(folder).listStatus(hadoop(folder))) {
+        for (var status : fileSystemOf(folder).listStatus(toHadoopPath(folder))) {
             var entry = folder.resolve(status.getPath().getName());
             if (filter.accept(entry)) {
                 entries.add(entry);
@@ -173,7 +175,7 @@ public final class HadoopProvider extends FileSystemProvider {
     @Override
     public boolean exists(Path path, LinkOption... options) {
         try {
-            return files(path).exists(hadoop(path));
+            return fileSystemOf(path).exists(toHadoopPath(path));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot access %s: %s".formatted(path, e.getMessage()), e);
@@ -182,7 +184,7 @@ public final class HadoopProvider extends FileSystemProvider {
 
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        var _ = status(path);
+        var _ = fileStatusOf(path);
     }
 
     @Override
@@ -191,7 +193,7 @@ public final class HadoopProvider extends FileSystemProvider {
         if (type != BasicFileAttributes.class) {
             throw new UnsupportedOperationException();
         }
-        return type.cast(new HadoopAttributes(status(path)));
+        return type.cast(new HadoopAttributes(fileStatusOf(path)));
     }
 
     @Override
@@ -200,8 +202,8 @@ public final class HadoopProvider extends FileSystemProvider {
     }
 
     @Override
-    public boolean isSameFile(Path one, Path other) {
-        return one.toUri().equals(other.toUri());
+    public boolean isSameFile(Path firstPath, Path secondPath) {
+        return firstPath.toUri().equals(secondPath.toUri());
     }
 
     @Override
@@ -216,7 +218,8 @@ public final class HadoopProvider extends FileSystemProvider {
     }
 
     @Override
-    public Map<String, Object> readAttributes(Path path, String names, LinkOption... options) {
+    public Map<String, Object> readAttributes(
+            Path path, String attributeNames, LinkOption... options) {
         throw new UnsupportedOperationException();
     }
 

@@ -1,16 +1,16 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.advice.Advice;
+import dev.ironwright.invariants.advice.ReductionAdvice;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.internal.estimate.Estimation;
+import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
@@ -32,112 +32,122 @@ import java.util.Optional;
 public final class EstimateCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Estimates the size of the state space, and suggests how to"
                                 + " reduce it.",
-                        Options.list(
-                                Options.set(),
-                                Options.network(),
-                                Options.workers(),
-                                Options.value(
+                        OptionSpecs.listOf(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.workersOption(),
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "time limit of the main search (default: 10s); with the",
                                         "additional searches, the command takes up to 5 times as"
                                                 + " long"),
-                                Options.flag(
+                                OptionSpecs.flagOption(
                                         "--apply",
                                         "repeats the search with the best suggestion"
                                                 + " that can be",
                                         "applied automatically, and shows how to make"
                                                 + " it permanent"),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "estimate two-phase-commit --set resourceManagers=12",
                                 "estimate two-phase-commit --set resourceManagers=9 --apply",
                                 "estimate MyProtocol.java --max-time 60s --format json"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var choice = ModelChoice.of(options);
-        var requestedPlan = options.search().plan();
-        var limit = new TimeLimit(requestedPlan.maxTime());
-        var loadedModel = choice.load();
-        var plan =
+        var modelChoice = ModelChoice.of(options);
+        var requestedPlan = options.searchOptions().toPlan();
+        var timeLimit = new TimeLimit(requestedPlan.maxTime());
+        var loadedModel = modelChoice.load();
+        var searchPlan =
                 requestedPlan.withMaxTime(
-                        options.has("--max-time")
-                                ? remainingSearchTime(requestedPlan.maxTime(), limit.elapsed())
+                        options.hasOption("--max-time")
+                                ? remainingSearchTime(requestedPlan.maxTime(), timeLimit.elapsed())
                                 : requestedPlan.maxTime());
-        if (options.format() == Format.TEXT) {
+        if (options.outputFormat() == OutputFormat.TEXT) {
             var rerunCommand =
                     new CommandLineBuilder("estimate")
-                            .parameter(choice.spec())
-                            .classPath(choice.classPath())
-                            .settings(choice.settings())
-                            .option("--network", options.text("--network"))
-                            .option("--max-time", options.text("--max-time"))
+                            .addArgument(modelChoice.modelName())
+                            .addClassPath(modelChoice.classPath())
+                            .addBoundSettings(modelChoice.boundSettings())
+                            .addOption("--network", options.stringValue("--network"))
+                            .addOption("--max-time", options.stringValue("--max-time"))
                             .toString();
             console.print(
-                    new HeaderText(console.style())
-                            .header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
+                    new HeaderText(console.outStyle())
+                            .headerLines(
+                                    loadedModel.modelName(), loadedModel.instance(), rerunCommand));
             console.print("");
         }
-        var control = new Control();
-        var request = new Estimation(loadedModel.instance(), plan, options.has("--apply"));
-        Estimation.Result result;
+        var searchControl = new Control();
+        var estimation =
+                new StateSpaceEstimation(
+                        loadedModel.instance(), searchPlan, options.hasOption("--apply"));
+        StateSpaceEstimation.EstimateResult estimationResult;
         try {
-            result =
+            estimationResult =
                     TerminalRunner.run(
-                            console, control, line -> request.run(control, new ProgressText(line)));
+                            console,
+                            searchControl,
+                            progressLine ->
+                                    estimation.run(searchControl, new ProgressText(progressLine)));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, loadedModel.loaded().sources());
+            throw CommandFailure.invalidModel(e, loadedModel.compiledModel().sources());
         }
-        var appliedAdvice = result.applied();
+        var appliedAdvice = estimationResult.appliedAdvice();
         var checkCommand =
-                appliedAdvice.map(
-                        it -> equivalentCommand(it.advice(), choice, options.text("--network")));
-        switch (options.format()) {
+                appliedAdvice.map(it ->
+                        equivalentCommand(
+                                it.advice(), modelChoice, options.stringValue("--network")));
+        switch (options.outputFormat()) {
             case TEXT -> {
-                var text = new EstimateDocument(result);
-                console.print(text.full());
-                if (options.has("--apply")) {
+                var estimateDocument = new EstimateDocument(estimationResult);
+                console.print(estimateDocument.fullReport());
+                if (options.hasOption("--apply")) {
                     console.print("");
-                    console.print(text.applied(checkCommand.orElse("")));
+                    console.print(estimateDocument.appliedAdviceReport(checkCommand.orElse("")));
                 }
             }
             default -> {
-                var json =
+                var estimateJson =
                         EstimateJson.of(
-                                loadedModel.spec(), loadedModel.instance(), result, checkCommand);
-                console.print(Json.write(json));
+                                loadedModel.modelName(),
+                                loadedModel.instance(),
+                                estimationResult,
+                                checkCommand);
+                console.print(Json.serialize(estimateJson));
             }
         }
-        return control.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
+        return searchControl.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
     /// Returns a `check` command line with the bounds and options that the advice recommends.
     private static String equivalentCommand(
-            Advice advice, ModelChoice choice, Optional<String> network) {
-        var change = advice.change().orElseThrow();
-        var settings = new LinkedHashMap<>(choice.settings());
-        settings.putAll(change.settings());
+            ReductionAdvice advice, ModelChoice modelChoice, Optional<String> networkOption) {
+        var suggestedChange = advice.searchOverride().orElseThrow();
+        var boundSettings = new LinkedHashMap<>(modelChoice.boundSettings());
+        boundSettings.putAll(suggestedChange.boundSettings());
         return new CommandLineBuilder("check")
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .settings(settings)
-                .option("--network", network)
-                .options(change.options())
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(boundSettings)
+                .addOption("--network", networkOption)
+                .addOptions(suggestedChange.commandLineOptions())
                 .toString();
     }
 
     /// Returns the search time that remains after loading the model, but at least a fifth of
     /// the limit.
-    private static Duration remainingSearchTime(Duration limit, Duration loadingTime) {
-        var timeLeft = limit.minus(loadingTime);
-        var minimum = limit.dividedBy(5).plusMillis(1);
-        return timeLeft.compareTo(minimum) < 0 ? minimum : timeLeft;
+    private static Duration remainingSearchTime(Duration timeLimit, Duration loadingTime) {
+        var timeLeft = timeLimit.minus(loadingTime);
+        var minimumTime = timeLimit.dividedBy(5).plusMillis(1);
+        return timeLeft.compareTo(minimumTime) < 0 ? minimumTime : timeLeft;
     }
 }

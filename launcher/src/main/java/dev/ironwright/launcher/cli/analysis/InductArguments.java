@@ -8,11 +8,11 @@ import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.HeaderText;
@@ -31,164 +31,179 @@ import java.util.Set;
 ///
 /// @param rerunCommand a command line that repeats the check
 record InductArguments(
-        ModelChoice choice,
-        List<String> invariants,
-        List<String> properties,
+        ModelChoice modelChoice,
+        List<String> invariantNames,
+        List<String> propertyNames,
         InductionLimits limits,
-        Plan plan,
-        Optional<Expected> expected,
-        boolean json,
+        Plan searchPlan,
+        Optional<ExpectedVerdict> expectedVerdict,
+        boolean isJsonOutput,
         String rerunCommand) {
 
-    static final List<String> VERDICTS = List.of("inductive", "not-inductive", "unknown");
+    static final List<String> VERDICT_NAMES = List.of("inductive", "not-inductive", "unknown");
 
     /// The value of `induct --expect`: a verdict and, optionally, the invariant expected to
     /// fail.
-    record Expected(String verdict, Optional<String> invariant) {
+    record ExpectedVerdict(String verdict, Optional<String> failingInvariant) {
 
-        static Expected of(String text) {
+        static ExpectedVerdict parse(String text) {
             var verdictAndInvariant = text.split(":", 2);
-            boolean names = verdictAndInvariant.length == 2;
-            if (!VERDICTS.contains(verdictAndInvariant[0])
-                    || names && !verdictAndInvariant[0].equals("not-inductive")) {
-                throw OptionException.noSuchValue(
-                        "--expect", text, String.join(", ", VERDICTS) + " or not-inductive:NAME");
+            boolean namesInvariant = verdictAndInvariant.length == 2;
+            if (!VERDICT_NAMES.contains(verdictAndInvariant[0])
+                    || namesInvariant && !verdictAndInvariant[0].equals("not-inductive")) {
+                throw OptionException.invalidValue(
+                        "--expect",
+                        text,
+                        String.join(", ", VERDICT_NAMES) + " or not-inductive:NAME");
             }
-            return new Expected(
+            return new ExpectedVerdict(
                     verdictAndInvariant[0],
-                    names ? Optional.of(verdictAndInvariant[1]) : Optional.empty());
+                    namesInvariant ? Optional.of(verdictAndInvariant[1]) : Optional.empty());
         }
 
         boolean isMetBy(String actualVerdict, Set<String> failedInvariants) {
             return verdict.equals(actualVerdict)
-                    && invariant.map(failedInvariants::contains).orElse(true);
+                    && failingInvariant.map(failedInvariants::contains).orElse(true);
         }
 
         @Override
         public String toString() {
-            return verdict + invariant.map(name -> ":" + name).orElse("");
+            return verdict + failingInvariant.map(name -> ":" + name).orElse("");
         }
     }
 
-    static InductArguments of(String command, ParsedOptions options, List<String> invariants) {
+    static InductArguments parse(
+            String commandName, ParsedOptions options, List<String> invariantNames) {
         var limits =
-                options.time("--max-time")
-                        .map(InductionLimits.DEFAULT::withTime)
+                options.durationValue("--max-time")
+                        .map(InductionLimits.DEFAULT::withTotalTimeLimit)
                         .orElse(InductionLimits.DEFAULT);
-        var plan =
-                options.search()
-                        .plan()
+        var searchPlan =
+                options.searchOptions()
+                        .toPlan()
                         .withMaxStates(
                                 options.positiveLong("--max-states")
-                                        .orElse(InductionCheck.MAX_STATES))
-                        .withMaxTime(limits.time());
-        var choice =
+                                        .orElse(InductionCheck.DEFAULT_MAX_STATES))
+                        .withMaxTime(limits.totalTimeLimit());
+        var modelChoice =
                 new ModelChoice(
-                        options.parameter(0).orElseThrow(),
-                        options.settings("--set"),
+                        options.positionalArgument(0).orElseThrow(),
+                        options.nameValuePairs("--set"),
                         Map.of(),
                         List.of(),
-                        options.network("--network"),
-                        ClassPathOption.of(options));
+                        options.networkOverride("--network"),
+                        ClassPathOption.parseEntries(options));
         return new InductArguments(
-                choice,
-                invariants,
-                options.all("--property"),
+                modelChoice,
+                invariantNames,
+                options.allValues("--property"),
                 limits,
-                plan,
-                options.text("--expect").map(Expected::of),
-                options.format() == Format.JSON,
-                rerunCommand(command, choice, options, invariants));
+                searchPlan,
+                options.stringValue("--expect").map(ExpectedVerdict::parse),
+                options.outputFormat() == OutputFormat.JSON,
+                rerunCommand(commandName, modelChoice, options, invariantNames));
     }
 
-    InductionCheck inductionCheck(Instance instance, Duration timeLeft) {
+    InductionCheck createInductionCheck(Instance instance, Duration timeLeft) {
         var model = instance.model();
-        requireClaimsExist(model, invariants);
-        requireClaimsExist(model, properties);
+        requireClaimsExist(model, invariantNames);
+        requireClaimsExist(model, propertyNames);
         return new InductionCheck(
                 instance,
-                invariants.isEmpty() ? InductionCheck.candidates(model) : invariants,
-                properties,
-                plan.withMaxTime(timeLeft));
+                invariantNames.isEmpty()
+                        ? InductionCheck.candidateInvariantNames(model)
+                        : invariantNames,
+                propertyNames,
+                searchPlan.withMaxTime(timeLeft));
     }
 
-    private static void requireClaimsExist(Model model, List<String> names) {
-        for (var name : names) {
+    private static void requireClaimsExist(Model model, List<String> claimNames) {
+        for (var name : claimNames) {
             if (model.claim(name).isEmpty()) {
-                throw Failure.refused(
+                throw CommandFailure.usageError(
                         "no such claim: %s; choose from %s"
                                 .formatted(
-                                        name, String.join(", ", InductionCheck.candidates(model))));
+                                        name,
+                                        String.join(
+                                                ", ",
+                                                InductionCheck.candidateInvariantNames(model))));
             }
         }
     }
 
     private static String rerunCommand(
-            String command, ModelChoice choice, ParsedOptions options, List<String> invariants) {
-        return new CommandLineBuilder(command)
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .settings(choice.settings())
-                .all("--invariant", invariants)
-                .all("--property", options.all("--property"))
-                .option("--network", options.text("--network"))
-                .option("--max-time", options.text("--max-time"))
-                .option("--max-states", options.text("--max-states"))
+            String commandName,
+            ModelChoice modelChoice,
+            ParsedOptions options,
+            List<String> invariantNames) {
+        return new CommandLineBuilder(commandName)
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(modelChoice.boundSettings())
+                .addRepeatedOption("--invariant", invariantNames)
+                .addRepeatedOption("--property", options.allValues("--property"))
+                .addOption("--network", options.stringValue("--network"))
+                .addOption("--max-time", options.stringValue("--max-time"))
+                .addOption("--max-states", options.stringValue("--max-states"))
                 .toString();
     }
 
-    InferenceCheck inference(ModelChoice.LoadedModel loadedModel, Duration timeLeft) {
+    InferenceCheck createInferenceCheck(ModelChoice.LoadedModel loadedModel, Duration timeLeft) {
         var model = loadedModel.instance().model();
-        requireClaimsExist(model, properties);
+        requireClaimsExist(model, propertyNames);
         return new InferenceCheck(
-                loadedModel.loaded(),
+                loadedModel.compiledModel(),
                 loadedModel.instance(),
-                properties.isEmpty() ? InductionCheck.candidates(model) : properties,
-                plan.withMaxTime(timeLeft));
+                propertyNames.isEmpty()
+                        ? InductionCheck.candidateInvariantNames(model)
+                        : propertyNames,
+                searchPlan.withMaxTime(timeLeft));
     }
 
     static OptionSpec expectOption() {
-        return Options.choice(
+        return OptionSpecs.choiceOption(
                 "--expect",
-                VERDICTS,
+                VERDICT_NAMES,
                 "exits with status 0 if this is the verdict," + " otherwise 19;",
                 "not-inductive:NAME also specifies the invariant");
     }
 
-    static String notLoadedReason(boolean interrupted) {
-        return interrupted
+    static String notLoadedReason(boolean wasInterrupted) {
+        return wasInterrupted
                 ? "the check was interrupted before the model was loaded"
                 : "the time limit was reached before the model was loaded. Increase --max-time";
     }
 
     void printHeader(ModelChoice.LoadedModel loadedModel, Console console) {
-        if (!json) {
+        if (!isJsonOutput) {
             console.print(
-                    new HeaderText(console.style())
-                            .header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
+                    new HeaderText(console.outStyle())
+                            .headerLines(
+                                    loadedModel.modelName(), loadedModel.instance(), rerunCommand));
             console.print("");
             console.out().flush();
         }
     }
 
     ExitCode exitCode(
-            String verdict, Set<String> failedInvariants, boolean cancelled, Console console) {
-        if (cancelled) {
+            String verdict, Set<String> failedInvariants, boolean wasCancelled, Console console) {
+        if (wasCancelled) {
             return ExitCode.INTERRUPTED;
         }
-        if (expected.isEmpty()) {
+        if (expectedVerdict.isEmpty()) {
             return switch (verdict) {
                 case "inductive" -> ExitCode.OK;
                 case "not-inductive" -> ExitCode.NOT_INDUCTIVE;
                 default -> ExitCode.LIMIT;
             };
         }
-        if (expected.get().isMetBy(verdict, failedInvariants)) {
+        if (expectedVerdict.get().isMetBy(verdict, failedInvariants)) {
             return ExitCode.OK;
         }
         console.printErr(
-                LineWrapper.fold(
-                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
+                LineWrapper.wrap(
+                        "Expected the verdict %s, but found %s."
+                                .formatted(expectedVerdict.get(), verdict),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

@@ -3,17 +3,17 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.json.InductionJson;
 import dev.ironwright.launcher.json.Json;
 
@@ -26,83 +26,95 @@ import java.util.Set;
 public final class InductCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Checks whether invariants are inductive: preserved by every"
                                 + " step from every type-correct state, reachable or not.",
-                        Options.list(
-                                Options.repeatable(
+                        OptionSpecs.listOf(
+                                OptionSpecs.repeatableOption(
                                         "--invariant",
                                         "NAME",
                                         "an invariant to include in the conjunction",
                                         "(may be repeated; default: all invariants)"),
-                                Options.repeatable(
+                                OptionSpecs.repeatableOption(
                                         "--property",
                                         "NAME",
                                         "a claim or refinement that the invariants must imply (may"
                                                 + " be repeated)"),
-                                Options.set(),
-                                Options.network(),
-                                Options.value(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "time limit, such as 60s; unfinished checks"
                                                 + " remain undecided",
                                         "(default: 10m)"),
-                                Options.workers(),
-                                Options.value(
+                                OptionSpecs.workersOption(),
+                                OptionSpecs.valueOption(
                                         "--max-states",
                                         "N",
                                         "state limit for testing whether"
                                                 + " counterexamples are reachable",
                                         "(default: 2000000)"),
                                 InductArguments.expectOption(),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "induct lock --invariant HolderIsLast --property MutualExclusion",
                                 "induct lock --set hosts=2 --format json"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var control = new Control();
-        Interruption.onFirst(control::stop);
-        var request = InductArguments.of("induct", options, options.all("--invariant"));
-        var limit = new TimeLimit(request.limits().time(), control);
-        boolean json = options.format() == Format.JSON;
-        var loadedModel = limit.wait("loading", () -> request.choice().load());
+        var searchControl = new Control();
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
+        var inductArguments =
+                InductArguments.parse("induct", options, options.allValues("--invariant"));
+        var timeLimit = new TimeLimit(inductArguments.limits().totalTimeLimit(), searchControl);
+        boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
+        var loadedModel =
+                timeLimit.runWithinLimit("loading", () -> inductArguments.modelChoice().load());
         if (loadedModel.isEmpty()) {
-            var reason = InductArguments.notLoadedReason(control.stopped());
-            var modelName = request.choice().spec();
+            var reason = InductArguments.notLoadedReason(searchControl.stopped());
+            var modelName = inductArguments.modelChoice().modelName();
             console.print(
-                    json
+                    isJsonOutput
                             ? List.of(
-                                    Json.write(
-                                            InductionJson.undecided(
-                                                    modelName, reason, limit.elapsed())))
-                            : new DocumentText(console.style())
-                                    .lines(InductionDocument.undecided(reason)));
-            return request.exitCode("unknown", Set.of(), control.stopped(), console);
+                                    Json.serialize(
+                                            InductionJson.ofUndecided(
+                                                    modelName, reason, timeLimit.elapsed())))
+                            : new DocumentTextRenderer(console.outStyle())
+                                    .renderLines(InductionDocument.undecidedReport(reason)));
+            return inductArguments.exitCode("unknown", Set.of(), searchControl.stopped(), console);
         }
-        var report = runCheck(request, loadedModel.get(), limit, control, console);
+        var report =
+                runCheck(inductArguments, loadedModel.get(), timeLimit, searchControl, console);
         console.print(
-                json
-                        ? List.of(Json.write(InductionJson.of(loadedModel.get().spec(), report)))
-                        : new DocumentText(console.style())
-                                .lines(new InductionDocument(report).full()));
-        return request.exitCode(report.verdict(), report.broken(), report.cancelled(), console);
+                isJsonOutput
+                        ? List.of(
+                                Json.serialize(
+                                        InductionJson.of(loadedModel.get().modelName(), report)))
+                        : new DocumentTextRenderer(console.outStyle())
+                                .renderLines(new InductionDocument(report).fullReport()));
+        return inductArguments.exitCode(
+                report.verdict(), report.brokenClaimNames(), report.cancelled(), console);
     }
 
     private static InductionReport runCheck(
-            InductArguments request,
+            InductArguments inductArguments,
             ModelChoice.LoadedModel loadedModel,
-            TimeLimit limit,
-            Control control,
+            TimeLimit timeLimit,
+            Control searchControl,
             Console console) {
-        var check = request.inductionCheck(loadedModel.instance(), limit.timeLeft());
-        request.printHeader(loadedModel, console);
+        var inductionCheck =
+                inductArguments.createInductionCheck(loadedModel.instance(), timeLimit.timeLeft());
+        inductArguments.printHeader(loadedModel, console);
         return TerminalRunner.run(
-                console, control, line -> check.run(control, text -> line.print(() -> text)));
+                console,
+                searchControl,
+                progressLine ->
+                        inductionCheck.run(
+                                searchControl,
+                                progressText -> progressLine.print(() -> progressText)));
     }
 }

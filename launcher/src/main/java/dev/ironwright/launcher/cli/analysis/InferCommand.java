@@ -3,15 +3,15 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.json.InferenceJson;
 import dev.ironwright.launcher.json.Json;
 
@@ -24,71 +24,82 @@ import java.util.Set;
 public final class InferCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Finds lemmas that make invariants inductive, and prints them as Java"
                                 + " records.",
-                        Options.list(
-                                Options.repeatable(
+                        OptionSpecs.listOf(
+                                OptionSpecs.repeatableOption(
                                         "--property",
                                         "NAME",
                                         "an invariant to make inductive; the others are ignored",
                                         "(may be repeated; default: all invariants)"),
-                                Options.set(),
-                                Options.network(),
-                                Options.value(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "time limit, such as 60s",
                                         "(default: 10m)"),
-                                Options.workers(),
-                                Options.value(
+                                OptionSpecs.workersOption(),
+                                OptionSpecs.valueOption(
                                         "--max-states",
                                         "N",
                                         "state limit of the search for a violation",
                                         "(default: 2000000)"),
                                 InductArguments.expectOption(),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "infer lock --property MutualExclusion",
                                 "infer paxos-proof --set lastBallot=3 --property Agreement"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var control = new Control();
-        Interruption.onFirst(control::stop);
-        var request = InductArguments.of("infer", options, List.of());
-        var limit = new TimeLimit(request.limits().time(), control);
-        var loadedModel = limit.wait("loading", () -> request.choice().load());
+        var searchControl = new Control();
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
+        var inferArguments = InductArguments.parse("infer", options, List.of());
+        var timeLimit = new TimeLimit(inferArguments.limits().totalTimeLimit(), searchControl);
+        var loadedModel =
+                timeLimit.runWithinLimit("loading", () -> inferArguments.modelChoice().load());
         if (loadedModel.isEmpty()) {
-            var reason = InductArguments.notLoadedReason(control.stopped());
+            var reason = InductArguments.notLoadedReason(searchControl.stopped());
             console.print(
-                    request.json()
+                    inferArguments.isJsonOutput()
                             ? List.of(
-                                    Json.write(
-                                            InferenceJson.undecided(
-                                                    request.choice().spec(),
+                                    Json.serialize(
+                                            InferenceJson.ofUndecided(
+                                                    inferArguments.modelChoice().modelName(),
                                                     reason,
-                                                    limit.elapsed())))
-                            : new DocumentText(console.style())
-                                    .lines(InductionDocument.undecided(reason)));
-            return request.exitCode("unknown", Set.of(), control.stopped(), console);
+                                                    timeLimit.elapsed())))
+                            : new DocumentTextRenderer(console.outStyle())
+                                    .renderLines(InductionDocument.undecidedReport(reason)));
+            return inferArguments.exitCode("unknown", Set.of(), searchControl.stopped(), console);
         }
-        var check = request.inference(loadedModel.get(), limit.timeLeft());
-        request.printHeader(loadedModel.get(), console);
-        var result =
+        var inferenceCheck =
+                inferArguments.createInferenceCheck(loadedModel.get(), timeLimit.timeLeft());
+        inferArguments.printHeader(loadedModel.get(), console);
+        var inferenceResult =
                 TerminalRunner.run(
                         console,
-                        control,
-                        line -> check.run(control, text -> line.print(() -> text)));
+                        searchControl,
+                        progressLine ->
+                                inferenceCheck.run(
+                                        searchControl,
+                                        progressText -> progressLine.print(() -> progressText)));
         console.print(
-                request.json()
-                        ? List.of(Json.write(InferenceJson.of(loadedModel.get().spec(), result)))
-                        : new DocumentText(console.style())
-                                .lines(new InferenceDocument(result).full()));
-        return request.exitCode(
-                result.outcome().verdict(), result.broken(), result.cancelled(), console);
+                inferArguments.isJsonOutput()
+                        ? List.of(
+                                Json.serialize(
+                                        InferenceJson.of(
+                                                loadedModel.get().modelName(), inferenceResult)))
+                        : new DocumentTextRenderer(console.outStyle())
+                                .renderLines(new InferenceDocument(inferenceResult).fullReport()));
+        return inferArguments.exitCode(
+                inferenceResult.outcome().verdict(),
+                inferenceResult.brokenClaimNames(),
+                inferenceResult.wasCancelled(),
+                console);
     }
 }

@@ -3,7 +3,7 @@ package dev.ironwright.launcher.cli.analysis;
 import com.google.common.hash.Hashing;
 
 import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.grading.Csv;
@@ -24,85 +24,86 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Writes a model's sources to a folder, with a `.variant` patch and optional jar per mutant.
-record MutantWriter(Path folder, LoadedModel loadedModel) {
+record MutantWriter(Path outputFolder, LoadedModel loadedModel) {
 
     /// Writes the model and the mutants, or nothing if there are no mutants.
     ///
-    /// @param jars whether to also write each mutant as a jar
+    /// @param writesJars whether to also write each mutant as a jar
     ///
-    /// @param students the students who each receive a jar with one mutant
-    SavedMutants write(List<Trial> mutants, boolean jars, List<String> students)
+    /// @param studentNames the students who each receive a jar with one mutant
+    SavedMutants writeMutants(
+            List<MutantTrial> mutants, boolean writesJars, List<String> studentNames)
             throws IOException {
-        var assignments = new LinkedHashMap<String, Trial>();
+        var mutantByStudent = new LinkedHashMap<String, MutantTrial>();
         if (mutants.isEmpty()) {
-            return new SavedMutants(folder, mutants, assignments);
+            return new SavedMutants(outputFolder, mutants, mutantByStudent);
         }
-        var sources = loadedModel.loaded().sources().files();
-        var names = relativePaths(sources);
+        var sources = loadedModel.compiledModel().sources().files();
+        var sourcePaths = relativePaths(sources);
         for (int i = 0; i < sources.size(); i++) {
-            write(names.get(i), sources.get(i).text());
+            writeFile(sourcePaths.get(i), sources.get(i).text());
         }
         for (var trial : mutants) {
-            write(name(trial) + ".variant", variant(trial, sources));
-            if (jars) {
-                writeJar(name(trial), trial.mutant());
+            writeFile(mutantName(trial) + ".variant", variantFileText(trial, sources));
+            if (writesJars) {
+                writeJar(mutantName(trial), trial.mutant());
             }
         }
-        for (var student : students) {
+        for (var student : studentNames) {
             var assignedMutant = assignMutant(student, mutants);
-            assignments.put(student, assignedMutant);
+            mutantByStudent.put(student, assignedMutant);
             writeJar(student, assignedMutant.mutant());
         }
-        if (!assignments.isEmpty()) {
-            write("students.csv", assignmentsCsv(assignments));
+        if (!mutantByStudent.isEmpty()) {
+            writeFile("students.csv", assignmentsCsv(mutantByStudent));
         }
-        return new SavedMutants(folder, mutants, assignments);
+        return new SavedMutants(outputFolder, mutants, mutantByStudent);
     }
 
-    static String name(Trial trial) {
+    static String mutantName(MutantTrial trial) {
         return "m" + trial.mutant().id();
     }
 
     /// Returns the value of `--fate` that selects an outcome.
     static String outcomeName(LoadedModel loadedModel, MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByClaim(var claim, var _) ->
+            case MutantOutcome.KilledByClaim(var claim, var _) ->
                     switch (ClaimKind.of(loadedModel.instance().model(), claim)) {
                         case TEMPORAL, CHAIN -> "liveness";
                         case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL, CONSTRAINT, FINAL ->
-                                MutantFiles.CLAIM;
+                                MutantSaveOptions.CLAIM_OUTCOME;
                     };
-            case MutantOutcome.ByGoal _ -> "goal";
-            case MutantOutcome.ByDeadlock _ -> "deadlock";
-            case MutantOutcome.ByMistake _ -> "error";
+            case MutantOutcome.KilledByGoal _ -> "goal";
+            case MutantOutcome.KilledByDeadlock _ -> "deadlock";
+            case MutantOutcome.KilledByError _ -> "error";
             case MutantOutcome.Survived _,
-                    MutantOutcome.Same _,
-                    MutantOutcome.Stopped _,
+                    MutantOutcome.Equivalent _,
+                    MutantOutcome.StoppedAtLimit _,
                     MutantOutcome.Uncompilable _ ->
                     outcome.label();
         };
     }
 
-    private String variant(Trial trial, List<SourceFile> sources) {
+    private String variantFileText(MutantTrial trial, List<SourceFile> sources) {
         var mutant = trial.mutant();
         var lines = new ArrayList<String>();
         lines.add("%s %s.".formatted(mutant.where(), mutant.what()));
-        expectedVerdict(trial.fate()).ifPresent(it -> lines.add("expect: " + it));
-        settings().forEach((name, value) -> lines.add("set: " + name + "=" + value));
+        expectedVerdict(trial.outcome()).ifPresent(it -> lines.add("expect: " + it));
+        nonDefaultSettings().forEach((name, value) -> lines.add("set: " + name + "=" + value));
         lines.add("");
         lines.addAll(mutant.hunk(sources));
         return String.join("\n", lines) + "\n";
     }
 
     /// Returns the bounds whose values differ from the model's defaults.
-    private Map<String, String> settings() {
-        var type = loadedModel.instance().model().bounds();
-        var values = type.values(loadedModel.instance().bounds());
+    private Map<String, String> nonDefaultSettings() {
+        var boundsType = loadedModel.instance().model().bounds();
+        var boundValues = boundsType.values(loadedModel.instance().bounds());
         var settings = new LinkedHashMap<String, String>();
-        for (var bound : type.bounds()) {
-            var value = values.get(bound.name());
-            if (value != null && !value.equals(bound.parse(bound.initial()))) {
-                settings.put(bound.name(), BoundsType.setting(value));
+        for (var bound : boundsType.bounds()) {
+            var boundValue = boundValues.get(bound.name());
+            if (boundValue != null && !boundValue.equals(bound.parse(bound.initial()))) {
+                settings.put(bound.name(), BoundsType.setting(boundValue));
             }
         }
         return settings;
@@ -110,43 +111,46 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
 
     private Optional<String> expectedVerdict(MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByClaim(var claim, var steps) ->
+            case MutantOutcome.KilledByClaim(var claim, var stepCount) ->
                     Optional.of(
-                            outcomeName(loadedModel, outcome).equals(MutantFiles.CLAIM)
-                                    ? "violated %s %d".formatted(claim, steps + 1)
+                            outcomeName(loadedModel, outcome)
+                                            .equals(MutantSaveOptions.CLAIM_OUTCOME)
+                                    ? "violated %s %d".formatted(claim, stepCount + 1)
                                     : "liveness " + claim);
-            case MutantOutcome.ByGoal(var goals) -> Optional.of("unreached " + goals.getFirst());
-            case MutantOutcome.ByDeadlock _ -> Optional.of("deadlock");
-            case MutantOutcome.ByMistake _ -> Optional.of("error");
-            case MutantOutcome.Survived _, MutantOutcome.Same _ -> Optional.of("holds");
-            case MutantOutcome.Stopped _, MutantOutcome.Uncompilable _ -> Optional.empty();
+            case MutantOutcome.KilledByGoal(var goals) ->
+                    Optional.of("unreached " + goals.getFirst());
+            case MutantOutcome.KilledByDeadlock _ -> Optional.of("deadlock");
+            case MutantOutcome.KilledByError _ -> Optional.of("error");
+            case MutantOutcome.Survived _, MutantOutcome.Equivalent _ -> Optional.of("holds");
+            case MutantOutcome.StoppedAtLimit _, MutantOutcome.Uncompilable _ -> Optional.empty();
         };
     }
 
     /// Picks a mutant for a student by rendezvous hashing. The choice therefore stays the same
     /// when students are added or other mutants are removed.
-    private static Trial assignMutant(String student, List<Trial> mutants) {
+    private static MutantTrial assignMutant(String student, List<MutantTrial> mutants) {
         return mutants.stream()
-                .max(Comparator.comparing(each -> hash(student, each.mutant())))
+                .max(Comparator.comparing(trial -> assignmentHash(student, trial.mutant())))
                 .orElseThrow();
     }
 
-    private static String hash(String student, Mutant mutant) {
-        var text = String.join("\n", student, mutant.where(), mutant.what(), "" + mutant.diff());
-        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+    private static String assignmentHash(String student, Mutant mutant) {
+        var hashInput =
+                String.join("\n", student, mutant.where(), mutant.what(), "" + mutant.diff());
+        return Hashing.sha256().hashString(hashInput, StandardCharsets.UTF_8).toString();
     }
 
-    private static String assignmentsCsv(Map<String, Trial> students) {
-        var table = new StringBuilder("student,mutant,where,what,killed by\r\n");
-        students.forEach((student, each) ->
-                table.append(
-                        Csv.row(
+    private static String assignmentsCsv(Map<String, MutantTrial> mutantByStudent) {
+        var csv = new StringBuilder("student,mutant,where,what,killed by\r\n");
+        mutantByStudent.forEach((student, trial) ->
+                csv.append(
+                        Csv.formatRow(
                                 student,
-                                name(each),
-                                each.mutant().where(),
-                                each.mutant().what(),
-                                String.join(" ", each.fate().killers()))));
-        return table.toString();
+                                mutantName(trial),
+                                trial.mutant().where(),
+                                trial.mutant().what(),
+                                String.join(" ", trial.outcome().killerNames()))));
+        return csv.toString();
     }
 
     /// Returns the paths of the files relative to their deepest common folder.
@@ -159,31 +163,31 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
         while (!haveCommonPrefix(paths, prefixLength)) {
             prefixLength--;
         }
-        int from = prefixLength;
+        int commonPrefixLength = prefixLength;
         return paths.stream()
-                .map(path -> path.subpath(from, path.getNameCount()).toString())
+                .map(path -> path.subpath(commonPrefixLength, path.getNameCount()).toString())
                 .toList();
     }
 
-    /// Returns true if the first `names` elements of all paths are equal, and every path is
+    /// Returns true if the first `prefixLength` elements of all paths are equal, and every path is
     /// longer than that.
-    private static boolean haveCommonPrefix(List<Path> paths, int names) {
-        return names == 0
+    private static boolean haveCommonPrefix(List<Path> paths, int prefixLength) {
+        return prefixLength == 0
                 || paths.stream()
                         .allMatch(path ->
-                                path.getNameCount() > names
-                                        && path.subpath(0, names)
-                                                .equals(paths.getFirst().subpath(0, names)));
+                                path.getNameCount() > prefixLength
+                                        && path.subpath(0, prefixLength)
+                                                .equals(paths.getFirst().subpath(0, prefixLength)));
     }
 
     private void writeJar(String name, Mutant mutant) throws IOException {
-        try (var out = Files.newOutputStream(folder.resolve(name + ".jar"))) {
+        try (var out = Files.newOutputStream(outputFolder.resolve(name + ".jar"))) {
             ModelJar.write(mutant.sources(), out);
         }
     }
 
-    private void write(String name, String text) throws IOException {
-        var file = folder.resolve(name);
+    private void writeFile(String relativePath, String text) throws IOException {
+        var file = outputFolder.resolve(relativePath);
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, text);
     }

@@ -13,54 +13,62 @@ import java.util.stream.Collectors;
 
 /// The parsed arguments of the `mutate` command.
 ///
-/// @param limit the maximum number of mutants to test
+/// @param maxMutants the maximum number of mutants to test
 /// @param rerunCommand a command line that repeats the run
 record MutateArguments(
-        ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, String rerunCommand) {
+        ModelChoice modelChoice,
+        Plan searchPlan,
+        Set<Kind> mutationKinds,
+        int maxMutants,
+        String rerunCommand) {
 
     MutateArguments {
-        kinds = Set.copyOf(kinds);
+        mutationKinds = Set.copyOf(mutationKinds);
     }
 
     static MutateArguments of(ParsedOptions options) {
-        var choice = ModelChoice.of(options);
+        var modelChoice = ModelChoice.of(options);
         return new MutateArguments(
-                choice,
-                options.search()
-                        .plan()
-                        .withMaxTime(options.time("--budget").orElse(MutationTesting.BUDGET)),
-                kinds(options),
-                options.number("--limit").orElse(Integer.MAX_VALUE),
-                rerunCommand(choice, options));
+                modelChoice,
+                options.searchOptions()
+                        .toPlan()
+                        .withMaxTime(
+                                options.durationValue("--budget")
+                                        .orElse(MutationTesting.DEFAULT_TIME_PER_MUTANT)),
+                parseMutationKinds(options),
+                options.positiveInt("--limit").orElse(Integer.MAX_VALUE),
+                rerunCommand(modelChoice, options));
     }
 
-    private static Set<Kind> kinds(ParsedOptions options) {
-        var kindNames = options.all("--kind");
+    private static Set<Kind> parseMutationKinds(ParsedOptions options) {
+        var kindNames = options.allValues("--kind");
         return kindNames.isEmpty()
                 ? Set.of(Kind.values())
-                : kindNames.stream().map(MutateArguments::kind).collect(Collectors.toSet());
+                : kindNames.stream()
+                        .map(MutateArguments::parseMutationKind)
+                        .collect(Collectors.toSet());
     }
 
-    private static Kind kind(String kindName) {
+    private static Kind parseMutationKind(String kindName) {
         return Kind.named(kindName)
                 .orElseThrow(() ->
-                        OptionException.noSuchValue(
+                        OptionException.invalidValue(
                                 "--kind", kindName, "one of " + String.join(", ", Kind.labels())));
     }
 
-    private static String rerunCommand(ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
         return new CommandLineBuilder("mutate")
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .settings(choice.settings())
-                .all("--property", choice.properties())
-                .option("--network", options.text("--network"))
-                .option("--deadlock", options.text("--deadlock").filter("off"::equals))
-                .all("--kind", options.all("--kind"))
-                .option("--limit", options.text("--limit"))
-                .option("--workers", options.text("--workers"))
-                .option("--budget", options.text("--budget"))
-                .option("--max-states", options.text("--max-states"))
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(modelChoice.boundSettings())
+                .addRepeatedOption("--property", modelChoice.selectedClaims())
+                .addOption("--network", options.stringValue("--network"))
+                .addOption("--deadlock", options.stringValue("--deadlock").filter("off"::equals))
+                .addRepeatedOption("--kind", options.allValues("--kind"))
+                .addOption("--limit", options.stringValue("--limit"))
+                .addOption("--workers", options.stringValue("--workers"))
+                .addOption("--budget", options.stringValue("--budget"))
+                .addOption("--max-states", options.stringValue("--max-states"))
                 .toString();
     }
 }

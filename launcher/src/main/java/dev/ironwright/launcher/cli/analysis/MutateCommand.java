@@ -3,14 +3,14 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.mutation.Trial;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
@@ -32,115 +32,128 @@ import java.util.stream.Stream;
 public final class MutateCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Mutation testing: makes small changes to a protocol and"
                                 + " reports which claims detect them.",
-                        Stream.concat(options().stream(), MutantFiles.options().stream()).toList(),
+                        Stream.concat(
+                                        optionSpecs().stream(),
+                                        MutantSaveOptions.optionSpecs().stream())
+                                .toList(),
                         List.of(
                                 "mutate lock",
                                 "mutate paxos --kind quorum --set lastBallot=2",
                                 "mutate MyProtocol.java --budget 2s --format json",
                                 "mutate lock --save broken --for students.txt"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
-    private static List<OptionSpec> options() {
-        return Options.list(
-                Options.set(),
-                Options.property(),
-                Options.network(),
-                Options.deadlock(),
-                Options.repeatable(
+    private static List<OptionSpec> optionSpecs() {
+        return OptionSpecs.listOf(
+                OptionSpecs.setBoundOption(),
+                OptionSpecs.propertyOption(),
+                OptionSpecs.networkOption(),
+                OptionSpecs.deadlockOption(),
+                OptionSpecs.repeatableOption(
                         "--kind",
                         String.join("|", Kind.labels()),
                         "tries mutants of this kind only (may be repeated)"),
-                Options.value("--limit", "N", "tries the first N mutants only"),
-                Options.workers(),
-                Options.value(
+                OptionSpecs.valueOption("--limit", "N", "tries the first N mutants only"),
+                OptionSpecs.workersOption(),
+                OptionSpecs.valueOption(
                         "--budget",
                         "TIME",
                         "time limit per mutant (default: 10s);",
                         "the original model gets ten times as long"),
-                Options.value("--max-states", "N", "explores at most N states per mutant"),
-                Options.format());
+                OptionSpecs.valueOption(
+                        "--max-states", "N", "explores at most N states per mutant"),
+                OptionSpecs.formatOption());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        var files = MutantFiles.of(options);
-        var request = MutateArguments.of(options);
-        var loadedModel = request.choice().load();
-        boolean text = options.format() == Format.TEXT;
-        if (text) {
+        var saveOptions = MutantSaveOptions.of(options);
+        var arguments = MutateArguments.of(options);
+        var loadedModel = arguments.modelChoice().load();
+        boolean isTextFormat = options.outputFormat() == OutputFormat.TEXT;
+        if (isTextFormat) {
             console.print(
-                    new HeaderText(console.style())
-                            .header(
-                                    loadedModel.spec(),
+                    new HeaderText(console.outStyle())
+                            .headerLines(
+                                    loadedModel.modelName(),
                                     loadedModel.instance(),
-                                    request.rerunCommand()));
-            loadedModel.loaded().warnings().forEach(each -> console.printErr(each.render()));
+                                    arguments.rerunCommand()));
+            loadedModel
+                    .compiledModel()
+                    .warnings()
+                    .forEach(warning -> console.printErr(warning.render()));
             console.print("");
             console.out().flush();
         }
-        var testing =
+        var mutationTesting =
                 new MutationTesting(
-                        loadedModel.loaded(),
+                        loadedModel.compiledModel(),
                         loadedModel.instance(),
-                        request.plan(),
-                        request.kinds(),
-                        request.limit());
-        var control = new Control();
-        var result =
+                        arguments.searchPlan(),
+                        arguments.mutationKinds(),
+                        arguments.maxMutants());
+        var searchControl = new Control();
+        var mutationReport =
                 TerminalRunner.run(
                         console,
-                        control,
-                        line ->
-                                testing.run(
-                                        control,
-                                        new ProgressText(line),
-                                        progress -> line.print(() -> progress),
+                        searchControl,
+                        progressLine ->
+                                mutationTesting.run(
+                                        searchControl,
+                                        new ProgressText(progressLine),
+                                        progress -> progressLine.print(() -> progress),
                                         trial -> {
-                                            line.done();
-                                            if (text) {
-                                                print(trial, console);
+                                            progressLine.erase();
+                                            if (isTextFormat) {
+                                                printTrial(trial, console);
                                             }
                                         }));
         var savedMutants =
-                control.stopped() || !result.originalPasses()
+                searchControl.stopped() || !mutationReport.originalPasses()
                         ? Optional.<SavedMutants>empty()
-                        : files.save(loadedModel, result.trials());
-        if (text) {
+                        : saveOptions.saveMutants(loadedModel, mutationReport.trials());
+        if (isTextFormat) {
             console.print("");
             console.print(
-                    new MutationDocument(result, loadedModel.loaded().sources())
-                            .full()
+                    new MutationDocument(mutationReport, loadedModel.compiledModel().sources())
+                            .fullReport()
                             .withNote(savedMutants.map(SavedMutants::summary)));
         } else {
-            console.print(Json.write(json(loadedModel, result, savedMutants)));
+            console.print(Json.serialize(toJsonRecord(loadedModel, mutationReport, savedMutants)));
         }
-        if (!result.originalPasses()) {
-            return ExitCode.of(result.original().verdict());
+        if (!mutationReport.originalPasses()) {
+            return ExitCode.of(mutationReport.originalReport().verdict());
         }
-        return control.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
+        return searchControl.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
-    private static void print(Trial trial, Console console) {
-        console.print(new DocumentText(console.style()).lines(MutationDocument.trial(trial)));
+    private static void printTrial(MutantTrial trial, Console console) {
+        console.print(
+                new DocumentTextRenderer(console.outStyle())
+                        .renderLines(MutationDocument.describeTrial(trial)));
         console.out().flush();
     }
 
-    private static Record json(
-            LoadedModel loadedModel, MutationReport result, Optional<SavedMutants> savedMutants) {
-        if (result.originalPasses()) {
+    private static Record toJsonRecord(
+            LoadedModel loadedModel,
+            MutationReport mutationReport,
+            Optional<SavedMutants> savedMutants) {
+        if (mutationReport.originalPasses()) {
             return MutationJson.of(
-                    loadedModel.spec(), result, savedMutants.map(SavedMutants::json));
+                    loadedModel.modelName(),
+                    mutationReport,
+                    savedMutants.map(SavedMutants::toJson));
         }
-        var originalReport = result.original();
-        return MutationJson.OriginalFails.of(
-                loadedModel.spec(),
+        var originalReport = mutationReport.originalReport();
+        return MutationJson.OriginalModelFailure.of(
+                loadedModel.modelName(),
                 originalReport,
-                loadedModel.trace(originalReport.verdict()),
-                loadedModel.loaded().sources());
+                loadedModel.counterexampleItf(originalReport.verdict()),
+                loadedModel.compiledModel().sources());
     }
 }

@@ -8,16 +8,16 @@ import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.StartState;
-import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.SimulationJson;
@@ -33,127 +33,142 @@ import java.util.stream.Stream;
 /// The `simulate` command, which checks claims along seeded, reproducible random walks.
 public final class SimulateCommand implements Command {
 
-    private static final int WALKS = 100;
-    private static final int DEPTH = 100;
+    private static final int DEFAULT_WALK_COUNT = 100;
+    private static final int DEFAULT_MAX_DEPTH = 100;
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Checks claims along random walks. Random simulation can miss"
                                 + " rare bugs.",
-                        Options.list(
-                                Options.value(
+                        OptionSpecs.listOf(
+                                OptionSpecs.valueOption(
                                         "--seed", "N", "random seed, to reproduce an earlier run"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--walks", "N", "number of random walks (default: 100)"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--max-depth",
                                         "N",
                                         "maximum number of states per walk (default: 100)"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "time limit, such as 500ms, 60s, 5m or 1h"),
-                                Options.choice(
+                                OptionSpecs.choiceOption(
                                         "--guided",
                                         List.of("on", "off"),
                                         "on: prefers the steps taken least often so far;",
                                         "off: chooses steps uniformly at random"),
-                                Options.from(),
-                                Options.set(),
-                                Options.property(),
-                                Options.network(),
-                                Options.deadlock(),
-                                Options.format(),
-                                Options.trace(),
-                                Options.scenario("writes the walk as a scenario to edit"),
+                                OptionSpecs.startStateOption(),
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.propertyOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.deadlockOption(),
+                                OptionSpecs.formatOption(),
+                                OptionSpecs.traceFileOption(),
+                                OptionSpecs.scenarioFileOption(
+                                        "writes the walk as a scenario to edit"),
                                 OutputFile.forceOption()),
                         List.of(
                                 "simulate two-phase-commit --set resourceManagers=20",
                                 "simulate paxos:forgets-vote --seed 7 --walks 10000"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var choice = ModelChoice.of(options);
-        var plan = plan(options);
-        var file = TraceFile.of(options);
+        var modelChoice = ModelChoice.of(options);
+        var walkPlan = parseWalkPlan(options);
+        var traceFile = TraceDestination.of(options);
         var scenarioFile = ScenarioFile.of(options);
-        file.rejectStdoutConflict(options.format());
-        var limit = new TimeLimit(options.time("--max-time").orElse(Plan.DEFAULT.maxTime()));
-        var loadedModel = limit.load(choice::load);
-        var textConsole = file.isStandardOutput() ? console.redirectedToErr() : console;
-        if (options.format() == Format.TEXT) {
+        traceFile.rejectStdoutConflict(options.outputFormat());
+        var timeLimit =
+                new TimeLimit(options.durationValue("--max-time").orElse(Plan.DEFAULT.maxTime()));
+        var loadedModel = timeLimit.loadWithinLimit(modelChoice::load);
+        var textConsole = traceFile.isStandardOutput() ? console.redirectedToErr() : console;
+        if (options.outputFormat() == OutputFormat.TEXT) {
             textConsole.print(
-                    new HeaderText(textConsole.style())
-                            .header(
-                                    loadedModel.spec(),
+                    new HeaderText(textConsole.outStyle())
+                            .headerLines(
+                                    loadedModel.modelName(),
                                     loadedModel.instance(),
-                                    rerunCommand(choice, plan, options)));
+                                    rerunCommand(modelChoice, walkPlan, options)));
             textConsole.print("");
         }
-        var startTrace = StartState.of(options).map(it -> it.execution(loadedModel.instance()));
+        var startTrace = StartState.of(options).map(it -> it.replayPrefix(loadedModel.instance()));
         var request =
-                new SimulationRequest(loadedModel.instance(), plan, limit.timeLeft(), startTrace);
-        var control = new Control();
-        var report =
-                TerminalRunner.run(console, control, line -> request.run(control, line::print));
-        var trace = loadedModel.trace(report.verdict());
-        var writtenTrace = file.write(trace, console);
-        switch (options.format()) {
+                new SimulationRequest(
+                        loadedModel.instance(), walkPlan, timeLimit.timeLeft(), startTrace);
+        var searchControl = new Control();
+        var simulationReport =
+                TerminalRunner.run(
+                        console,
+                        searchControl,
+                        progressLine -> request.run(searchControl, progressLine::print));
+        var trace = loadedModel.counterexampleItf(simulationReport.verdict());
+        var writtenTrace = traceFile.write(trace, console);
+        switch (options.outputFormat()) {
             case TEXT ->
                     textConsole.print(
                             new SimulationDocument(
                                             loadedModel.instance(),
-                                            loadedModel.loaded().sources(),
-                                            report)
-                                    .full()
-                                    .withNote(writtenTrace.note()));
+                                            loadedModel.compiledModel().sources(),
+                                            simulationReport)
+                                    .fullReport()
+                                    .withNote(writtenTrace.userMessage()));
             default -> {
-                var sources = loadedModel.loaded().sources();
+                var sources = loadedModel.compiledModel().sources();
                 var json =
                         SimulationJson.of(
-                                loadedModel.spec(), loadedModel.instance(), sources, report, trace);
-                console.print(Json.write(json));
-                writtenTrace.note().ifPresent(console::printErr);
+                                loadedModel.modelName(),
+                                loadedModel.instance(),
+                                sources,
+                                simulationReport,
+                                trace);
+                console.print(Json.serialize(json));
+                writtenTrace.userMessage().ifPresent(console::printErr);
             }
         }
-        var foundBy = rerunCommand(choice, plan, options);
-        var savedScenario =
+        var commandLine = rerunCommand(modelChoice, walkPlan, options);
+        var scenarioExitCode =
                 scenarioFile.write(
-                        () -> ScenarioFile.of(loadedModel, report.verdict(), foundBy), console);
-        return Stream.of(writtenTrace.exit(), savedScenario)
-                .filter(code -> code != ExitCode.OK)
+                        () ->
+                                ScenarioFile.counterexampleScenario(
+                                        loadedModel, simulationReport.verdict(), commandLine),
+                        console);
+        return Stream.of(writtenTrace.exitCode(), scenarioExitCode)
+                .filter(exitCode -> exitCode != ExitCode.OK)
                 .findFirst()
-                .orElseGet(() -> ExitCode.of(report.verdict()));
+                .orElseGet(() -> ExitCode.of(simulationReport.verdict()));
     }
 
-    private static WalkPlan plan(ParsedOptions options) {
+    private static WalkPlan parseWalkPlan(ParsedOptions options) {
         return new WalkPlan(
-                options.seed("--seed").orElseGet(() -> new SplittableRandom().nextLong(1L << 32)),
-                options.number("--walks").orElse(WALKS),
-                options.number("--max-depth").orElse(DEPTH),
-                options.search().deadlock(),
-                options.choice("--guided", List.of("on", "off")).equals("on")
+                options.longValue("--seed")
+                        .orElseGet(() -> new SplittableRandom().nextLong(1L << 32)),
+                options.positiveInt("--walks").orElse(DEFAULT_WALK_COUNT),
+                options.positiveInt("--max-depth").orElse(DEFAULT_MAX_DEPTH),
+                options.searchOptions().checksDeadlock(),
+                options.choiceValue("--guided", List.of("on", "off")).equals("on")
                         ? WalkPlan.Choice.GUIDED
                         : WalkPlan.Choice.UNIFORM);
     }
 
-    private static String rerunCommand(ModelChoice choice, WalkPlan plan, ParsedOptions options) {
+    private static String rerunCommand(
+            ModelChoice modelChoice, WalkPlan walkPlan, ParsedOptions options) {
         return new CommandLineBuilder("simulate")
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .settings(choice.settings())
-                .all("--property", choice.properties())
-                .option("--network", options.text("--network"))
-                .option("--deadlock", options.text("--deadlock").filter("off"::equals))
-                .option("--seed", Optional.of(plan.seed()))
-                .option("--walks", options.text("--walks"))
-                .option("--max-depth", options.text("--max-depth"))
-                .option("--max-time", options.text("--max-time"))
-                .option("--guided", options.text("--guided").filter("off"::equals))
-                .option("--from", options.text("--from"))
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(modelChoice.boundSettings())
+                .addRepeatedOption("--property", modelChoice.selectedClaims())
+                .addOption("--network", options.stringValue("--network"))
+                .addOption("--deadlock", options.stringValue("--deadlock").filter("off"::equals))
+                .addOption("--seed", Optional.of(walkPlan.seed()))
+                .addOption("--walks", options.stringValue("--walks"))
+                .addOption("--max-depth", options.stringValue("--max-depth"))
+                .addOption("--max-time", options.stringValue("--max-time"))
+                .addOption("--guided", options.stringValue("--guided").filter("off"::equals))
+                .addOption("--from", options.stringValue("--from"))
                 .toString();
     }
 }

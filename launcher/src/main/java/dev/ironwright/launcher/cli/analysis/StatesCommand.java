@@ -8,23 +8,23 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.machine.Machines;
 import dev.ironwright.invariants.report.machine.StateMachine;
+import dev.ironwright.invariants.report.machine.StateMachineExtractor;
 import dev.ironwright.invariants.report.machine.TracePath;
-import dev.ironwright.invariants.report.text.MistakeText;
+import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
-import dev.ironwright.launcher.json.StatesJson;
-import dev.ironwright.launcher.text.StatesText;
+import dev.ironwright.launcher.json.StateDiagramJson;
+import dev.ironwright.launcher.text.StateMachineText;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -36,139 +36,154 @@ import java.util.Optional;
 /// The `states` command, which derives a host's state diagram from the explored state space.
 public final class StatesCommand implements Command {
 
-    private static final String SAVE_AS = "--save-as";
+    private static final String SAVE_AS_OPTION = "--save-as";
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Shows a host's reachable states and transitions as a state machine.",
-                        Options.list(
-                                Options.set(),
-                                Options.network(),
-                                Options.value(
+                        OptionSpecs.listOf(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
                                         "--host",
                                         "NAME",
                                         "a host (server0), all hosts of a role"
                                                 + " (server), or system",
                                         "(default: the first role)"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--fields",
                                         "NAME,…",
                                         "merges states that agree on these fields",
                                         "(default: fields that make a small graph)"),
-                                Options.value(
-                                        SAVE_AS,
+                                OptionSpecs.valueOption(
+                                        SAVE_AS_OPTION,
                                         "FILE",
                                         "exports the diagram as an image (.svg, .png,"
                                                 + " .pdf), Mermaid (.mmd) or PlantUML (.puml)"),
                                 OutputFile.forceOption(),
-                                Options.workers(),
-                                Options.value("--max-depth", "N", "limits the search depth to N"),
-                                Options.value("--max-states", "N", "stops after N distinct states"),
-                                Options.value(
+                                OptionSpecs.workersOption(),
+                                OptionSpecs.valueOption(
+                                        "--max-depth", "N", "limits the search depth to N"),
+                                OptionSpecs.valueOption(
+                                        "--max-states", "N", "stops after N distinct states"),
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "time limit, such as 500ms, 60s, 5m or 1h"),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "states two-phase-commit --host transactionManager",
                                 "states raft --fields part --save-as raft.svg",
                                 "states lock --host system --save-as lock.svg",
                                 "states MyProtocol.java --save-as mine.mmd"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        var target = options.text(SAVE_AS).map(name -> target(name, options));
-        var plan =
-                options.search()
-                        .plan()
+        var diagramFile =
+                options.stringValue(SAVE_AS_OPTION)
+                        .map(fileName -> diagramOutputFile(fileName, options));
+        var searchPlan =
+                options.searchOptions()
+                        .toPlan()
                         .withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withAllCells();
         var loadedModel = ModelChoice.of(options).load();
-        var report =
-                TerminalRunner.of(
-                                new ModelCheck(loadedModel.instance(), plan.withKeepGoing(true)),
+        var searchReport =
+                TerminalRunner.runCheck(
+                                new ModelCheck(
+                                        loadedModel.instance(), searchPlan.withKeepGoing(true)),
                                 console)
                         .report();
-        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
-            var sources = Optional.of(loadedModel.loaded().sources());
-            console.printErr(new MistakeText(sources, console.style()).lines(error));
+        if (searchReport.verdict() instanceof Verdict.Failed(var error, var _)) {
+            var sources = Optional.of(loadedModel.compiledModel().sources());
+            console.printErr(new ModelErrorText(sources, console.outStyle()).formatLines(error));
             return ExitCode.STEP_FAILED;
         }
-        var machine = machine(Machines.of(report), options);
-        if (target.isPresent()) {
-            console.printErr(save(machine, report, target.get()));
+        var stateMachine = selectStateMachine(StateMachineExtractor.of(searchReport), options);
+        if (diagramFile.isPresent()) {
+            console.printErr(saveDiagram(stateMachine, searchReport, diagramFile.get()));
         }
-        if (options.format() == Format.JSON) {
-            console.print(Json.write(StatesJson.of(loadedModel.spec(), machine, report)));
+        if (options.outputFormat() == OutputFormat.JSON) {
+            console.print(
+                    Json.serialize(
+                            StateDiagramJson.of(
+                                    loadedModel.modelName(), stateMachine, searchReport)));
         } else {
-            console.print(new StatesText(console.style()).lines(machine, report));
-            target.ifPresent(file -> console.print("Saved to " + file.path() + "."));
+            console.print(
+                    new StateMachineText(console.outStyle()).lines(stateMachine, searchReport));
+            diagramFile.ifPresent(file -> console.print("Saved to " + file.path() + "."));
         }
-        var end = ExitCode.of(report.verdict());
-        return end == ExitCode.INTERRUPTED ? end : ExitCode.OK;
+        var exitCode = ExitCode.of(searchReport.verdict());
+        return exitCode == ExitCode.INTERRUPTED ? exitCode : ExitCode.OK;
     }
 
-    private static StateMachine machine(Machines machines, ParsedOptions options) {
-        var subjects = machines.subjects();
-        var subject = options.text("--host").orElse(subjects.getFirst());
-        if (!subjects.contains(subject) && subject.equals(Machines.SYSTEM)) {
-            throw Failure.refused(
+    private static StateMachine selectStateMachine(
+            StateMachineExtractor machines, ParsedOptions options) {
+        var hostChoices = machines.subjectNames();
+        var selectedHost = options.stringValue("--host").orElse(hostChoices.getFirst());
+        if (!hostChoices.contains(selectedHost)
+                && selectedHost.equals(StateMachineExtractor.SYSTEM_SUBJECT)) {
+            throw CommandFailure.usageError(
                     "the system has too many states for a state diagram; the"
                             + " limit is "
-                            + Machines.MOST_OF_SYSTEM,
+                            + StateMachineExtractor.MAX_SYSTEM_STATES,
                     "Set smaller bounds with --set, or select one host with --host.");
         }
-        if (!subjects.contains(subject)) {
-            throw OptionException.noSuchValue(
-                    "--host", subject, "one of " + String.join(", ", subjects));
+        if (!hostChoices.contains(selectedHost)) {
+            throw OptionException.invalidValue(
+                    "--host", selectedHost, "one of " + String.join(", ", hostChoices));
         }
-        var availableFields = machines.fields(subject);
-        var fields =
-                options.text("--fields")
+        var availableFields = machines.fieldNamesOf(selectedHost);
+        var selectedFields =
+                options.stringValue("--fields")
                         .map(text ->
                                 Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text))
-                        .orElseGet(() -> machines.suggested(subject));
-        fields.stream()
+                        .orElseGet(() -> machines.suggestedFields(selectedHost));
+        selectedFields.stream()
                 .filter(field -> !availableFields.contains(field))
                 .findFirst()
                 .ifPresent(field -> {
-                    throw OptionException.noSuchValue(
+                    throw OptionException.invalidValue(
                             "--fields", field, "one of " + String.join(", ", availableFields));
                 });
-        return machines.machine(subject, fields);
+        return machines.buildMachine(selectedHost, selectedFields);
     }
 
     /// Writes the state diagram to the file, and returns any warnings to show to the user.
-    private static List<String> save(StateMachine machine, Report report, OutputFile file)
-            throws IOException {
-        if (!machine.isReadable()) {
-            throw Failure.refused(
+    private static List<String> saveDiagram(
+            StateMachine stateMachine, Report searchReport, OutputFile file) throws IOException {
+        if (!stateMachine.isReadable()) {
+            throw CommandFailure.usageError(
                     "the diagram is too large to draw: %d states and %d transitions"
-                            .formatted(machine.nodes().size(), machine.edges().size()),
+                            .formatted(stateMachine.nodes().size(), stateMachine.edges().size()),
                     "Choose fewer fields with --fields.");
         }
-        var path =
-                report.verdict()
+        var counterexamplePath =
+                searchReport
+                        .verdict()
                         .counterexample()
-                        .map(trace -> TracePath.of(machine, trace))
+                        .map(trace -> TracePath.of(stateMachine, trace))
                         .orElse(TracePath.NONE);
-        var format = FileFormats.MACHINE.of(file.path()).orElseThrow();
-        var export = format.export(new FileFormats.WalkedMachine(machine, path));
-        file.write(export.contents().getFirst());
-        return export.warnings();
+        var format = FileFormats.STATE_MACHINE_FORMATS.findForFile(file.path()).orElseThrow();
+        var exportedDiagram =
+                format.export(
+                        new FileFormats.MachineWithTracePath(stateMachine, counterexamplePath));
+        file.write(exportedDiagram.fileContents().getFirst());
+        return exportedDiagram.warnings();
     }
 
-    private static OutputFile target(String name, ParsedOptions options) {
-        if (FileFormats.MACHINE.of(Path.of(name)).isEmpty()) {
-            throw OptionException.noSuchValue(
-                    SAVE_AS,
-                    name,
-                    "a name that ends with one of " + FileFormats.MACHINE.allEndings());
+    private static OutputFile diagramOutputFile(String fileName, ParsedOptions options) {
+        if (FileFormats.STATE_MACHINE_FORMATS.findForFile(Path.of(fileName)).isEmpty()) {
+            throw OptionException.invalidValue(
+                    SAVE_AS_OPTION,
+                    fileName,
+                    "a name that ends with one of "
+                            + FileFormats.STATE_MACHINE_FORMATS.describeExtensions());
         }
-        return OutputFile.of(SAVE_AS, name, options);
+        return OutputFile.of(SAVE_AS_OPTION, fileName, options);
     }
 }

@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ViolationJson;
 
@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 record AdditionalViolations(LoadedModel loadedModel, Report report) {
 
     /// Returns every violation, including the first. The list is empty without `--keep-going`.
-    List<ViolationJson> json() {
+    List<ViolationJson> toJson() {
         if (!report.plan().keepsGoing()) {
             return List.of();
         }
-        return Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
-                .filter(each -> each.verdict().counterexample().isPresent())
-                .map(each -> ViolationJson.of(each, loadedModel.trace(each.verdict())))
+        return Stream.concat(Stream.of(report), CheckDocument.furtherReports(report).stream())
+                .filter(violationReport -> violationReport.verdict().counterexample().isPresent())
+                .map(violationReport ->
+                        ViolationJson.of(
+                                violationReport,
+                                loadedModel.counterexampleItf(violationReport.verdict())))
                 .toList();
     }
 
@@ -33,22 +36,24 @@ record AdditionalViolations(LoadedModel loadedModel, Report report) {
     /// file.
     ///
     /// @return the result of each write
-    List<TraceFile.Written> write(TraceFile firstTraceFile, Console console) {
-        var writtenTraces = new ArrayList<TraceFile.Written>();
+    List<TraceDestination.WriteResult> writeTraces(
+            TraceDestination firstTraceFile, Console console) {
+        var writtenTraces = new ArrayList<TraceDestination.WriteResult>();
         for (var verdict : report.remarks().further()) {
-            Optional<JsonObject> trace = loadedModel.trace(verdict);
+            Optional<JsonObject> trace = loadedModel.counterexampleItf(verdict);
             if (trace.isPresent()) {
-                writtenTraces.add(firstTraceFile.sibling(name(verdict)).write(trace, console));
+                writtenTraces.add(
+                        firstTraceFile.sibling(violationName(verdict)).write(trace, console));
             }
         }
         return writtenTraces;
     }
 
-    private static String name(Verdict verdict) {
+    private static String violationName(Verdict verdict) {
         return switch (verdict) {
-            case Verdict.Violated violated -> violated.property();
-            case Verdict.NotLive live -> live.property();
-            case Verdict.BrokenLink chain -> chain.property();
+            case Verdict.Violated safetyViolation -> safetyViolation.property();
+            case Verdict.NotLive livenessViolation -> livenessViolation.property();
+            case Verdict.BrokenLink brokenLink -> brokenLink.property();
             case Verdict.Deadlock _,
                     Verdict.Failed _,
                     Verdict.Holds _,

@@ -1,10 +1,10 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.invariants.liveness.ChainProgress;
+import dev.ironwright.invariants.liveness.ProofChainProgress;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceCommand;
@@ -16,35 +16,39 @@ import dev.ironwright.protocols.Chain;
 
 /// Implements `liveness --at`, which shows a saved trace's progress along liveness proof
 /// chains.
-record ChainPositionQuery(ParsedOptions parsed, Console console) {
+record ChainPositionQuery(ParsedOptions parsedOptions, Console console) {
 
     ExitCode run() {
-        var startState = StartState.parse(parsed.text("--at").orElseThrow());
-        var modelName = parsed.parameter(0).orElseThrow();
-        var choice = TraceCommand.choice(modelName, startState.readTraceFile(), parsed);
-        var loadedModel = choice.withProperties(parsed.all("--property")).load();
+        var startState = StartState.parse(parsedOptions.stringValue("--at").orElseThrow());
+        var modelName = parsedOptions.positionalArgument(0).orElseThrow();
+        var modelChoice =
+                TraceCommand.modelChoice(modelName, startState.readTraceFile(), parsedOptions);
+        var loadedModel = modelChoice.withProperties(parsedOptions.allValues("--property")).load();
         requireChain(loadedModel);
-        var states = startState.execution(loadedModel.instance()).states();
-        int firstStateNumber = startState.number().orElse(1);
+        var states = startState.replayPrefix(loadedModel.instance()).states();
+        int firstStateNumber = startState.stateNumber().orElse(1);
         var selectedStates = states.subList(firstStateNumber - 1, states.size());
-        var histories = new ChainProgress(loadedModel.instance()).along(selectedStates);
-        if (parsed.format() == Format.JSON) {
+        var chainHistories =
+                new ProofChainProgress(loadedModel.instance()).historiesAlong(selectedStates);
+        if (parsedOptions.outputFormat() == OutputFormat.JSON) {
             var json =
                     ChainPositionJson.of(
-                            modelName, loadedModel.instance(), histories, firstStateNumber);
-            console.print(Json.write(json));
+                            modelName, loadedModel.instance(), chainHistories, firstStateNumber);
+            console.print(Json.serialize(json));
         } else {
             console.print(
-                    new ChainPositionText(loadedModel.instance(), console.style())
-                            .lines(histories, firstStateNumber));
+                    new ChainPositionText(loadedModel.instance(), console.outStyle())
+                            .lines(chainHistories, firstStateNumber));
         }
         return ExitCode.OK;
     }
 
     private static void requireChain(LoadedModel loadedModel) {
-        if (loadedModel.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
-            throw Failure.refused(
-                    "no liveness proof chain is enabled with these bounds in " + loadedModel.spec(),
+        if (loadedModel.instance().model().claims().stream()
+                .noneMatch(claim -> claim.is(Chain.class))) {
+            throw CommandFailure.usageError(
+                    "no liveness proof chain is enabled with these bounds in "
+                            + loadedModel.modelName(),
                     "Add a Chain claim, or enable one with a bound such as" + " --set fair=true.");
         }
     }

@@ -3,15 +3,15 @@ package dev.ironwright.launcher.cli.check;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.explorer.cluster.Locations;
+import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
-import dev.ironwright.invariants.report.Expectation;
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.invariants.report.ExpectedVerdict;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
-import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.model.Instance;
 
@@ -25,38 +25,41 @@ import java.util.Optional;
 ///
 /// @param rerunCommand a command line that repeats the check
 public record CheckArguments(
-        ModelChoice choice,
-        Plan plan,
-        Optional<Expectation> expectation,
-        TraceFile trace,
+        ModelChoice modelChoice,
+        Plan searchPlan,
+        Optional<ExpectedVerdict> expectedVerdict,
+        TraceDestination traceFile,
         String rerunCommand) {
 
     public static CheckArguments of(ParsedOptions options) {
-        var choice = ModelChoice.of(options);
+        var modelChoice = ModelChoice.of(options);
         return new CheckArguments(
-                choice,
-                options.search().plan(),
-                options.text("--expect").map(Expectation::of),
-                TraceFile.of(options),
-                rerunCommand("check", choice, options));
+                modelChoice,
+                options.searchOptions().toPlan(),
+                options.stringValue("--expect").map(ExpectedVerdict::of),
+                TraceDestination.of(options),
+                rerunCommand("check", modelChoice, options));
     }
 
     /// Parses the arguments of `liveness`, which treats a deadlock as infinite stuttering.
     static CheckArguments ofLiveness(ParsedOptions options) {
-        var choice = ModelChoice.of(options);
+        var modelChoice = ModelChoice.of(options);
         return new CheckArguments(
-                choice,
-                options.search().plan().withDeadlock(false).withSymmetry(Plan.Symmetry.OFF),
-                options.text("--expect").map(Expectation::of),
-                TraceFile.of(options),
-                rerunCommand("liveness", choice, options));
+                modelChoice,
+                options.searchOptions()
+                        .toPlan()
+                        .withDeadlock(false)
+                        .withSymmetry(Plan.Symmetry.OFF),
+                options.stringValue("--expect").map(ExpectedVerdict::of),
+                TraceDestination.of(options),
+                rerunCommand("liveness", modelChoice, options));
     }
 
-    public CheckArguments resuming(
-            Path folder, List<String> savedArguments, ParsedOptions options) {
+    public CheckArguments resumingFrom(
+            Path checkpointFolder, List<String> savedArguments, ParsedOptions options) {
         var savedCheckpoints =
                 new Checkpoints(
-                        folder,
+                        checkpointFolder,
                         checkpointInterval(options),
                         Checkpoints.Origin.SAVED,
                         savedArguments);
@@ -64,12 +67,12 @@ public record CheckArguments(
     }
 
     /// Discards an incompatible checkpoint, and restarts in its folder.
-    public CheckArguments restarting(
-            Path folder, List<String> savedArguments, ParsedOptions options) {
-        CheckpointFolder.discard(folder);
+    public CheckArguments restartingIn(
+            Path checkpointFolder, List<String> savedArguments, ParsedOptions options) {
+        CheckpointFolder.deleteCheckpoint(checkpointFolder);
         return withCheckpoints(
                 new Checkpoints(
-                        folder,
+                        checkpointFolder,
                         checkpointInterval(options),
                         Checkpoints.Origin.ANEW,
                         savedArguments));
@@ -77,82 +80,93 @@ public record CheckArguments(
 
     /// Applies the search that the model's variant selects.
     CheckArguments forVariant(ModelChoice.LoadedModel loadedModel, ParsedOptions options) {
-        var variantPlan = options.search().forVariant(plan, loadedModel.loaded().variant());
-        return new CheckArguments(choice, variantPlan, expectation, trace, rerunCommand);
+        var variantPlan =
+                options.searchOptions()
+                        .applyVariantSearch(searchPlan, loadedModel.compiledModel().variant());
+        return new CheckArguments(
+                modelChoice, variantPlan, expectedVerdict, traceFile, rerunCommand);
     }
 
     CheckArguments withMaxTime(Duration timeLeft) {
         return new CheckArguments(
-                choice, plan.withMaxTime(timeLeft), expectation, trace, rerunCommand);
+                modelChoice,
+                searchPlan.withMaxTime(timeLeft),
+                expectedVerdict,
+                traceFile,
+                rerunCommand);
     }
 
     private CheckArguments withCheckpoints(Checkpoints checkpoints) {
-        var checkpointedPlan = SearchOptions.saved(plan, checkpoints);
-        return new CheckArguments(choice, checkpointedPlan, expectation, trace, rerunCommand);
+        var checkpointedPlan = SearchOptions.withCheckpoints(searchPlan, checkpoints);
+        return new CheckArguments(
+                modelChoice, checkpointedPlan, expectedVerdict, traceFile, rerunCommand);
     }
 
     /// Applies `--checkpoint`, if given.
     CheckArguments withCheckpointOption(ParsedOptions options) {
-        if (options.has("--every") && !options.has("--checkpoint")) {
-            throw Failure.refused("--every needs --checkpoint DIR");
+        if (options.hasOption("--every") && !options.hasOption("--checkpoint")) {
+            throw CommandFailure.usageError("--every needs --checkpoint DIR");
         }
         ClusterProcess.validateCheckpointOptions(options);
-        return options.text("--checkpoint")
-                .map(folder ->
+        return options.stringValue("--checkpoint")
+                .map(checkpointFolder ->
                         withCheckpoints(
                                 new Checkpoints(
-                                        Locations.path(folder),
+                                        CheckpointLocations.toPath(checkpointFolder),
                                         checkpointInterval(options),
                                         Checkpoints.Origin.ANEW,
-                                        CheckpointArguments.savedArguments(options))))
+                                        CheckpointArguments.argumentsToSave(options))))
                 .orElse(this);
     }
 
     /// Deletes an existing checkpoint before a new search if `--force` was given.
-    void discardForced(ParsedOptions options) {
-        plan.storage()
+    void discardCheckpointIfForced(ParsedOptions options) {
+        searchPlan
+                .storage()
                 .checkpoints()
-                .filter(saved -> saved.origin() == Checkpoints.Origin.ANEW)
+                .filter(checkpoints -> checkpoints.origin() == Checkpoints.Origin.ANEW)
                 .filter(_ -> OutputFile.isForced(options))
-                .ifPresent(saved -> CheckpointFolder.discard(saved.folder()));
+                .ifPresent(checkpoints -> CheckpointFolder.deleteCheckpoint(checkpoints.folder()));
     }
 
     void warnIfCheckpointLost(Console console) {
-        plan.storage()
+        searchPlan
+                .storage()
                 .checkpoints()
                 .map(Checkpoints::folder)
-                .filter(folder -> !Files.exists(folder.resolve("manifest")))
-                .ifPresent(folder ->
+                .filter(checkpointFolder -> !Files.exists(checkpointFolder.resolve("manifest")))
+                .ifPresent(checkpointFolder ->
                         console.printErr(
-                                Files.exists(folder.resolve("lock"))
+                                Files.exists(checkpointFolder.resolve("lock"))
                                         ? "The search cannot be resumed, because it stopped before"
                                                 + " its first checkpoint."
                                         : "The search cannot be resumed, because its checkpoint"
                                                 + " folder was deleted: "
-                                                + folder));
+                                                + checkpointFolder));
     }
 
     private static Duration checkpointInterval(ParsedOptions options) {
-        return options.time("--every").orElse(Duration.ofMinutes(5));
+        return options.durationValue("--every").orElse(Duration.ofMinutes(5));
     }
 
     void rejectUndeclaredSymmetry(Instance instance) {
-        if (plan.symmetry() == Plan.Symmetry.ON && instance.setup().symmetries().isEmpty()) {
-            throw Failure.refused(
+        if (searchPlan.symmetry() == Plan.Symmetry.ON && instance.setup().symmetries().isEmpty()) {
+            throw CommandFailure.usageError(
                     "--symmetry on cannot be used, because %s declares no symmetry"
-                            .formatted(choice.spec()),
+                            .formatted(modelChoice.modelName()),
                     "Omit the option, or declare interchangeable hosts or"
                             + " values with .symmetric(…).");
         }
     }
 
-    private static String rerunCommand(String command, ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(
+            String command, ModelChoice modelChoice, ParsedOptions options) {
         return new CommandLineBuilder(command)
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .settings(choice.settings())
-                .all("--property", choice.properties())
-                .options(options.search().withoutCheckpoint().flags())
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(modelChoice.boundSettings())
+                .addRepeatedOption("--property", modelChoice.selectedClaims())
+                .addOptions(options.searchOptions().withoutCheckpoint().nonDefaultOptions())
                 .toString();
     }
 }

@@ -5,24 +5,24 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.Expectation;
-import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.ExpectedVerdict;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.StartState;
-import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ProgressText;
 
@@ -32,74 +32,76 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The `check` command, which checks a model's claims in every reachable state.
+/// The `checkAndReport` command, which checks a model's claims in every reachable state.
 public final class CheckCommand implements Command {
 
     static final String SUMMARY =
             "Model-checks a protocol: checks its claims in every state within the bounds.";
 
     @Override
-    public CommandSpec spec() {
+    public CommandSpec commandSpec() {
         var options =
-                Options.list(
-                        Options.set(),
-                        Options.property(),
-                        Options.network(),
-                        Options.deadlock(),
-                        Options.choice(
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.propertyOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.deadlockOption(),
+                        OptionSpecs.choiceOption(
                                 "--symmetry",
                                 List.of("auto", "on", "off"),
                                 "symmetry reduction: merges states that differ only by",
                                 "swapping interchangeable hosts or values;",
                                 "auto: enabled for large models that declare symmetry"),
-                        Options.search(),
-                        Options.value(
+                        OptionSpecs.searchOrderOption(),
+                        OptionSpecs.valueOption(
                                 "--goal",
                                 "NAME",
                                 "only searches for a shortest trace to this goal"),
-                        Options.from(),
-                        Options.choice(
+                        OptionSpecs.startStateOption(),
+                        OptionSpecs.choiceOption(
                                 "--por",
                                 List.of("auto", "on", "off"),
                                 "partial-order reduction: prunes redundant interleavings;",
                                 "auto: enabled for large models"),
-                        Options.workers(),
-                        Options.value("--max-depth", "N", "limits the search depth to N"),
-                        Options.value("--max-states", "N", "stops after N distinct states"),
-                        Options.value(
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
+                        OptionSpecs.valueOption(
+                                "--max-states", "N", "stops after N distinct states"),
+                        OptionSpecs.valueOption(
                                 "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
-                        Options.choice(
+                        OptionSpecs.choiceOption(
                                 "--expect",
-                                Expectation.labels(),
+                                ExpectedVerdict.verdictLabels(),
                                 "exits with status 0 if this is the verdict, otherwise 19;",
                                 "violated:NAME also specifies the claim"),
-                        Options.choice(
+                        OptionSpecs.choiceOption(
                                 "--format",
                                 List.of("text", "json", "junit", "sarif"),
                                 "json: prints a single JSON object to standard output;",
                                 "junit, sarif: a report for continuous integration"),
-                        Options.trace(),
-                        Options.scenario("writes the counterexample as a scenario to edit"),
+                        OptionSpecs.traceFileOption(),
+                        OptionSpecs.scenarioFileOption(
+                                "writes the counterexample as a scenario to edit"),
                         OutputFile.forceOption(),
-                        Options.flag(
+                        OptionSpecs.flagOption(
                                 "--keep-going", "reports a counterexample to every violated claim"),
-                        Options.flag(
+                        OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"),
-                        Options.cluster(),
-                        Options.partitions());
-        return Options.spec(
+                        OptionSpecs.clusterOption(),
+                        OptionSpecs.partitionsOption());
+        return OptionSpecs.commandSpec(
                         SUMMARY,
-                        Options.withStorage(options),
+                        OptionSpecs.withStorageOptions(options),
                         List.of(
                                 "check two-phase-commit --set resourceManagers=5",
                                 "check paxos:forgets-vote --expect violated --trace bug.itf.json",
                                 "check MyProtocol.java --max-time 60s --format json"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        if (ClusterProcess.isNeeded(parsedOptions)) {
+        if (ClusterProcess.needsChildJvm(parsedOptions)) {
             return new ClusterProcess(console).run("check", parsedOptions);
         }
         return run(
@@ -109,115 +111,139 @@ public final class CheckCommand implements Command {
     }
 
     public static ExitCode run(
-            CheckArguments request, ParsedOptions parsedOptions, Console console) {
-        request.trace().rejectStdoutConflict(parsedOptions.format());
-        var limit = new TimeLimit(request.plan().maxTime());
-        var loadedModel = load(request, limit, parsedOptions, console);
+            CheckArguments checkArguments, ParsedOptions parsedOptions, Console console) {
+        checkArguments.traceFile().rejectStdoutConflict(parsedOptions.outputFormat());
+        var timeLimit = new TimeLimit(checkArguments.searchPlan().maxTime());
+        var loadedModel = loadModel(checkArguments, timeLimit, parsedOptions, console);
         if (loadedModel.isEmpty()) {
             return ExitCode.OK;
         }
-        request.rejectUndeclaredSymmetry(loadedModel.get().instance());
-        if (parsedOptions.text("--goal").isPresent()) {
+        checkArguments.rejectUndeclaredSymmetry(loadedModel.get().instance());
+        if (parsedOptions.stringValue("--goal").isPresent()) {
             return new GoalSearch(
-                            request.withMaxTime(limit.timeLeft()), loadedModel.get(), parsedOptions)
+                            checkArguments.withMaxTime(timeLimit.timeLeft()),
+                            loadedModel.get(),
+                            parsedOptions)
                     .run(console);
         }
-        return check(
-                new Run(
-                        request.forVariant(loadedModel.get(), parsedOptions),
+        return checkAndReport(
+                new CheckRun(
+                        checkArguments.forVariant(loadedModel.get(), parsedOptions),
                         loadedModel.get(),
-                        limit,
+                        timeLimit,
                         parsedOptions),
                 console);
     }
 
     /// The arguments, loaded model and time limit of one check.
-    record Run(
-            CheckArguments request,
+    record CheckRun(
+            CheckArguments checkArguments,
             LoadedModel loadedModel,
             TimeLimit timeLimit,
-            ParsedOptions parsed) {}
+            ParsedOptions parsedOptions) {}
 
     /// Runs the check, prints the result, and writes the requested files.
-    static ExitCode check(Run run, Console console) {
-        var request = run.request;
-        var loadedModel = run.loadedModel;
-        var scenarioFile = ScenarioFile.of(run.parsed);
-        request.expectation().ifPresent(e -> e.checkAgainst(loadedModel.loaded().model()));
-        CheckpointArguments.announceRecheck(loadedModel.instance(), request.plan(), console);
-        var output = output(run.parsed, console, request.trace());
-        output.begin(loadedModel, request);
-        request.discardForced(run.parsed);
-        var searchResult = search(run, console);
+    static ExitCode checkAndReport(CheckRun checkRun, Console console) {
+        var checkArguments = checkRun.checkArguments;
+        var loadedModel = checkRun.loadedModel;
+        var scenarioFile = ScenarioFile.of(checkRun.parsedOptions);
+        checkArguments
+                .expectedVerdict()
+                .ifPresent(expectation ->
+                        expectation.requireDeclaredProperty(loadedModel.compiledModel().model()));
+        CheckpointArguments.announceRecheck(
+                loadedModel.instance(), checkArguments.searchPlan(), console);
+        var output = createOutput(checkRun.parsedOptions, console, checkArguments.traceFile());
+        output.beforeSearch(loadedModel, checkArguments);
+        checkArguments.discardCheckpointIfForced(checkRun.parsedOptions);
+        var searchResult = runSearch(checkRun, console);
         var report = searchResult.report();
-        var trace = loadedModel.trace(report.verdict());
-        var closestTrace =
-                searchResult.obstacles().stream().findFirst().map(loadedModel::goalTrace);
-        var writtenTrace = request.trace().write(trace.or(() -> closestTrace), console);
+        var trace = loadedModel.counterexampleItf(report.verdict());
+        var closestGoalTrace =
+                searchResult.goalObstacles().stream().findFirst().map(loadedModel::goalTraceItf);
+        var writtenTrace =
+                checkArguments.traceFile().write(trace.or(() -> closestGoalTrace), console);
         var additionalTraces =
-                new AdditionalViolations(loadedModel, report).write(request.trace(), console);
-        var notes =
+                new AdditionalViolations(loadedModel, report)
+                        .writeTraces(checkArguments.traceFile(), console);
+        var traceNotes =
                 Stream.concat(Stream.of(writtenTrace), additionalTraces.stream())
-                        .flatMap(it -> it.note().stream());
-        output.end(
-                loadedModel, searchResult, trace, notes.reduce((one, next) -> one + "\n  " + next));
-        request.warnIfCheckpointLost(console);
-        var savedScenario =
-                scenarioFile.write(() -> counterexample(loadedModel, request, report), console);
+                        .flatMap(it -> it.userMessage().stream());
+        output.printResult(
+                loadedModel,
+                searchResult,
+                trace,
+                traceNotes.reduce((joinedNotes, nextNote) -> joinedNotes + "\n  " + nextNote));
+        checkArguments.warnIfCheckpointLost(console);
+        var scenarioExitCode =
+                scenarioFile.write(
+                        () -> counterexampleScenario(loadedModel, checkArguments, report), console);
         return Stream.concat(
-                        Stream.of(writtenTrace.exit(), savedScenario),
-                        additionalTraces.stream().map(TraceFile.Written::exit))
-                .filter(code -> code != ExitCode.OK)
+                        Stream.of(writtenTrace.exitCode(), scenarioExitCode),
+                        additionalTraces.stream().map(TraceDestination.WriteResult::exitCode))
+                .filter(exitCode -> exitCode != ExitCode.OK)
                 .findFirst()
-                .orElseGet(() -> exitCode(request, report.verdict(), console));
+                .orElseGet(() -> exitCode(checkArguments, report.verdict(), console));
     }
 
     /// Runs the search with the time limit reduced by the time spent loading the model. The
     /// returned report still shows the limit that the user set.
-    private static LivenessReport search(Run run, Console console) {
-        var instance = run.loadedModel.instance();
-        var startTrace = StartState.of(run.parsed).map(it -> it.execution(instance));
-        var plan = run.request.withMaxTime(run.timeLimit.timeLeft()).plan();
-        var master = run.parsed.search().cluster();
-        var livenessClaims = ModelWords.temporal(instance.model());
-        if (!livenessClaims.isEmpty() && (startTrace.isPresent() || master.isPresent())) {
-            var option = startTrace.isPresent() ? "--from" : "--cluster";
-            throw Failure.refused(
+    private static LivenessReport runSearch(CheckRun checkRun, Console console) {
+        var instance = checkRun.loadedModel.instance();
+        var startTrace = StartState.of(checkRun.parsedOptions).map(it -> it.replayPrefix(instance));
+        var searchPlan =
+                checkRun.checkArguments.withMaxTime(checkRun.timeLimit.timeLeft()).searchPlan();
+        var sparkMaster = checkRun.parsedOptions.searchOptions().clusterOptions();
+        var livenessClaims = ModelDescriptions.livenessNames(instance.model());
+        if (!livenessClaims.isEmpty() && (startTrace.isPresent() || sparkMaster.isPresent())) {
+            var conflictingOption = startTrace.isPresent() ? "--from" : "--cluster";
+            throw CommandFailure.usageError(
                     "%s does not support liveness claims: %s"
-                            .formatted(option, Words.list(livenessClaims)),
-                    "Omit %s, or select other claims with --property.".formatted(option));
+                            .formatted(conflictingOption, TextFormat.joinWithAnd(livenessClaims)),
+                    "Omit %s, or select other claims with --property."
+                            .formatted(conflictingOption));
         }
-        var check = new ModelCheck(instance, plan, startTrace, master);
-        var control = new Control();
+        var modelCheck = new ModelCheck(instance, searchPlan, startTrace, sparkMaster);
+        var searchControl = new Control();
         var searchResult =
                 TerminalRunner.run(
                         console,
-                        control,
-                        line -> check.runAndAdvise(control, new ProgressText(line)));
-        var requestedPlan = run.request.plan().withWorkers(searchResult.report().plan().workers());
+                        searchControl,
+                        progressLine ->
+                                modelCheck.runAndAdvise(
+                                        searchControl, new ProgressText(progressLine)));
+        var requestedPlan =
+                checkRun.checkArguments
+                        .searchPlan()
+                        .withWorkers(searchResult.report().plan().workers());
         return searchResult.withReport(searchResult.report().withPlan(requestedPlan));
     }
 
-    private static Optional<Scenario> counterexample(
-            LoadedModel loadedModel, CheckArguments request, Report report) {
-        return ScenarioFile.of(loadedModel, report.verdict(), request.rerunCommand());
+    private static Optional<Scenario> counterexampleScenario(
+            LoadedModel loadedModel, CheckArguments checkArguments, Report report) {
+        return ScenarioFile.counterexampleScenario(
+                loadedModel, report.verdict(), checkArguments.rerunCommand());
     }
 
     /// Loads the model. If the model is invalid and the user passed `--expect error`, prints
     /// the error and returns empty instead of throwing.
-    private static Optional<LoadedModel> load(
-            CheckArguments request, TimeLimit limit, ParsedOptions parsedOptions, Console console) {
+    private static Optional<LoadedModel> loadModel(
+            CheckArguments checkArguments,
+            TimeLimit timeLimit,
+            ParsedOptions parsedOptions,
+            Console console) {
         try {
-            return Optional.of(limit.load(request.choice()::load));
+            return Optional.of(timeLimit.loadWithinLimit(checkArguments.modelChoice()::load));
         } catch (RuntimeException e) {
-            var failure = Failure.of(e);
-            var expectedLabel = request.expectation().map(Expectation::label).orElse("");
-            if (expectedLabel.equals("error") && failure.exit() == ExitCode.MODEL) {
+            var failure = CommandFailure.of(e);
+            var expectedLabel =
+                    checkArguments.expectedVerdict().map(ExpectedVerdict::verdictLabel).orElse("");
+            if (expectedLabel.equals("error") && failure.exitCode() == ExitCode.MODEL) {
                 new FailureReport(failure)
-                        .report(
-                                parsedOptions.format(),
-                                parsedOptions.parameter(0),
-                                parsedOptions.words(),
+                        .printInFormat(
+                                parsedOptions.outputFormat(),
+                                parsedOptions.positionalArgument(0),
+                                parsedOptions.originalArguments(),
                                 console);
                 return Optional.empty();
             }
@@ -225,31 +251,33 @@ public final class CheckCommand implements Command {
         }
     }
 
-    private static CheckOutput output(
-            ParsedOptions parsedOptions, Console console, TraceFile trace) {
-        if (parsedOptions.format() == Format.JSON) {
+    private static CheckOutput createOutput(
+            ParsedOptions parsedOptions, Console console, TraceDestination traceFile) {
+        if (parsedOptions.outputFormat() == OutputFormat.JSON) {
             return new CheckJsonOutput(console, parsedOptions);
         }
-        if (parsedOptions.format().isReport()) {
-            return new CheckReportOutput(console, parsedOptions.format(), parsedOptions.words());
+        if (parsedOptions.outputFormat().isCiReport()) {
+            return new CiReportOutput(
+                    console, parsedOptions.outputFormat(), parsedOptions.originalArguments());
         }
         return new CheckTextOutput(
-                trace.isStandardOutput() ? console.redirectedToErr() : console, parsedOptions);
+                traceFile.isStandardOutput() ? console.redirectedToErr() : console, parsedOptions);
     }
 
-    private static ExitCode exitCode(CheckArguments request, Verdict verdict, Console console) {
+    private static ExitCode exitCode(
+            CheckArguments checkArguments, Verdict verdict, Console console) {
         var verdictExitCode = ExitCode.of(verdict);
-        if (request.expectation().isEmpty() || verdictExitCode == ExitCode.INTERRUPTED) {
+        if (checkArguments.expectedVerdict().isEmpty() || verdictExitCode == ExitCode.INTERRUPTED) {
             return verdictExitCode;
         }
-        var expectation = request.expectation().get();
+        var expectation = checkArguments.expectedVerdict().get();
         if (expectation.isMetBy(verdict)) {
             return ExitCode.OK;
         }
         console.printErr(
-                LineWrapper.fold(
+                LineWrapper.wrap(
                         "Expected the verdict %s, but found %s."
-                                .formatted(expectation, Expectation.found(verdict)),
+                                .formatted(expectation, ExpectedVerdict.formatVerdict(verdict)),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -16,37 +16,46 @@ import java.util.Optional;
 
 /// Prints a check's result as one JSON object on standard output, and warnings on standard
 /// error.
-record CheckJsonOutput(Console console, ParsedOptions parsed) implements CheckOutput {
+record CheckJsonOutput(Console console, ParsedOptions parsedOptions) implements CheckOutput {
 
     @Override
-    public void begin(LoadedModel loadedModel, CheckArguments request) {
-        loadedModel.loaded().warnings().forEach(each -> console.printErr(each.render()));
+    public void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments) {
+        loadedModel
+                .compiledModel()
+                .warnings()
+                .forEach(warning -> console.printErr(warning.render()));
     }
 
     @Override
-    public void end(
+    public void printResult(
             LoadedModel loadedModel,
-            LivenessReport result,
+            LivenessReport checkResult,
             Optional<JsonObject> trace,
-            Optional<String> note) {
+            Optional<String> traceFileNote) {
         var traces =
-                new CheckJson.Traces(
+                new CheckJson.CheckTraces(
                         trace,
                         ObstacleJson.of(
-                                result.obstacles(), loadedModel.instance(), loadedModel::goalTrace),
-                        new AdditionalViolations(loadedModel, result.report()).json());
+                                checkResult.goalObstacles(),
+                                loadedModel.instance(),
+                                loadedModel::goalTraceItf),
+                        new AdditionalViolations(loadedModel, checkResult.report()).toJson());
         var json =
                 CheckJson.of(
-                        loadedModel.spec(),
-                        loadedModel.loaded(),
-                        result,
+                        loadedModel.modelName(),
+                        loadedModel.compiledModel(),
+                        checkResult,
                         traces,
-                        parsed.has("--coverage"));
+                        parsedOptions.hasOption("--coverage"));
         var document =
-                new CheckDocument(result, loadedModel.loaded().sources(), parsed.has("--from"));
+                new CheckDocument(
+                        checkResult,
+                        loadedModel.compiledModel().sources(),
+                        parsedOptions.hasOption("--from"));
         console.printErr(
-                new DocumentText(console.errStyle()).sentences(document.summary().warnings()));
-        note.ifPresent(console::printErr);
-        console.print(Json.write(json));
+                new DocumentTextRenderer(console.errStyle())
+                        .renderSentences(document.summaryReport().warnings()));
+        traceFileNote.ifPresent(console::printErr);
+        console.print(Json.serialize(json));
     }
 }

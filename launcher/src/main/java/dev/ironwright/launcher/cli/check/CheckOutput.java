@@ -11,15 +11,15 @@ import java.util.Optional;
 interface CheckOutput {
 
     /// Called before the search starts.
-    void begin(LoadedModel loadedModel, CheckArguments request);
+    void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments);
 
     /// Prints the result.
     ///
     /// @param trace the counterexample in the Informal Trace Format
-    /// @param note a message about writing the trace file
-    void end(
+    /// @param traceFileNote a message about writing the trace file
+    void printResult(
             LoadedModel loadedModel,
-            LivenessReport result,
+            LivenessReport checkResult,
             Optional<JsonObject> trace,
-            Optional<String> note);
+            Optional<String> traceFileNote);
 }

@@ -13,44 +13,50 @@ import dev.ironwright.launcher.text.HeaderText;
 import java.util.Optional;
 
 /// Prints a check's result as text: the counterexample, if any, followed by the verdict.
-record CheckTextOutput(Console console, ParsedOptions parsed) implements CheckOutput {
+record CheckTextOutput(Console console, ParsedOptions parsedOptions) implements CheckOutput {
 
     @Override
-    public void begin(LoadedModel loadedModel, CheckArguments request) {
+    public void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments) {
         console.print(
-                new HeaderText(console.style())
-                        .header(
-                                loadedModel.spec(),
+                new HeaderText(console.outStyle())
+                        .headerLines(
+                                loadedModel.modelName(),
                                 loadedModel.instance(),
-                                request.rerunCommand()));
-        loadedModel.loaded().warnings().forEach(each -> console.printErr(each.render()));
+                                checkArguments.rerunCommand()));
+        loadedModel
+                .compiledModel()
+                .warnings()
+                .forEach(warning -> console.printErr(warning.render()));
         console.print("");
         console.out().flush();
     }
 
     @Override
-    public void end(
+    public void printResult(
             LoadedModel loadedModel,
-            LivenessReport result,
+            LivenessReport checkResult,
             Optional<JsonObject> trace,
-            Optional<String> note) {
-        var report = result.report();
-        var style = console.style();
+            Optional<String> traceFileNote) {
+        var report = checkResult.report();
+        var style = console.outStyle();
         var coverage = new CoverageText(report, style);
-        if (parsed.has("--coverage")) {
+        if (parsedOptions.hasOption("--coverage")) {
             console.print(coverage.lines());
             console.print("");
-            console.print(coverage.totality());
+            console.print(coverage.totalityLines());
             console.print("");
         }
-        var hint =
+        var saveTraceHint =
                 report.verdict()
                         .counterexample()
                         .map(_ ->
                                 "Save the trace with --trace bug.itf.json to replay it"
                                         + " or open it in the window.");
         var document =
-                new CheckDocument(result, loadedModel.loaded().sources(), parsed.has("--from"));
-        console.print(document.full().withNote(note.or(() -> hint)));
+                new CheckDocument(
+                        checkResult,
+                        loadedModel.compiledModel().sources(),
+                        parsedOptions.hasOption("--from"));
+        console.print(document.fullReport().withNote(traceFileNote.or(() -> saveTraceHint)));
     }
 }

@@ -3,7 +3,7 @@ package dev.ironwright.launcher.cli.check;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.invariants.options.SavedCheckArguments;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -33,21 +33,25 @@ public final class CheckpointArguments {
     private CheckpointArguments() {}
 
     /// Returns the arguments with absolute paths, so that they work from any folder.
-    static List<String> savedArguments(ParsedOptions parsedOptions) {
-        var model = parsedOptions.parameter(0).orElseThrow();
+    static List<String> argumentsToSave(ParsedOptions parsedOptions) {
+        var modelName = parsedOptions.positionalArgument(0).orElseThrow();
         var arguments = new ArrayList<String>();
-        arguments.add(ModelPlace.in(Path.of(""), model).orElse(model));
+        arguments.add(ModelPlace.in(Path.of(""), modelName).orElse(modelName));
         parsedOptions
-                .options()
-                .forEach((name, values) -> {
-                    if (name.equals(ClassPathOption.NAME)) {
-                        add(arguments, name, List.of(ClassPathOption.absolute(parsedOptions)));
-                    } else if (!UNSAVED_OPTIONS.contains(name)) {
+                .valuesByOption()
+                .forEach((optionName, optionValues) -> {
+                    if (optionName.equals(ClassPathOption.NAME)) {
+                        addOption(
+                                arguments,
+                                optionName,
+                                List.of(ClassPathOption.absoluteClassPath(parsedOptions)));
+                    } else if (!UNSAVED_OPTIONS.contains(optionName)) {
                         var absoluteValues =
-                                FILE_OPTIONS.contains(name)
-                                        ? values.stream().map(CheckpointArguments::absolutePath)
-                                        : values.stream();
-                        add(arguments, name, absoluteValues.toList());
+                                FILE_OPTIONS.contains(optionName)
+                                        ? optionValues.stream()
+                                                .map(CheckpointArguments::absolutePath)
+                                        : optionValues.stream();
+                        addOption(arguments, optionName, absoluteValues.toList());
                     }
                 });
         return arguments;
@@ -57,13 +61,14 @@ public final class CheckpointArguments {
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the checkpoint is of another search
     static void announceRecheck(Instance instance, Plan plan, Console console) {
-        var savedSubject =
+        var checkpointSubject =
                 plan.storage()
                         .checkpoints()
                         .filter(it -> it.origin() == Checkpoints.Origin.SAVED)
-                        .map(it -> CheckpointFolder.read(it.folder()).subject());
-        if (savedSubject.isPresent()
-                && Subject.needsRecheck(savedSubject.get(), Subject.of(instance, plan))) {
+                        .map(it -> CheckpointFolder.readManifest(it.folder()).searchProperties());
+        if (checkpointSubject.isPresent()
+                && SearchIdentity.codeMayHaveChanged(
+                        checkpointSubject.get(), SearchIdentity.describeSearch(instance, plan))) {
             console.printErr(
                     "Rechecking the saved states, because the model or Ironwright may have"
                             + " changed.");
@@ -77,20 +82,24 @@ public final class CheckpointArguments {
     }
 
     /// Returns the saved arguments, followed by options that override them.
-    public static List<String> savedArguments(
-            List<String> saved, String type, Map<String, List<String>> options) {
-        var arguments = new ArrayList<>(new SavedCheckArguments(saved).words());
-        arguments.set(0, model(saved.getFirst(), type));
-        options.forEach((name, values) -> add(arguments, name, values));
+    public static List<String> argumentsToResume(
+            List<String> savedArguments,
+            String modelClassName,
+            Map<String, List<String>> overridingOptions) {
+        var arguments = new ArrayList<>(new SavedCheckArguments(savedArguments).arguments());
+        arguments.set(0, modelNameToResume(savedArguments.getFirst(), modelClassName));
+        overridingOptions.forEach(
+                (optionName, optionValues) -> addOption(arguments, optionName, optionValues));
         return arguments;
     }
 
-    private static void add(List<String> arguments, String name, List<String> values) {
-        if (values.isEmpty()) {
-            arguments.add(name);
+    private static void addOption(
+            List<String> arguments, String optionName, List<String> optionValues) {
+        if (optionValues.isEmpty()) {
+            arguments.add(optionName);
         }
-        for (var value : values) {
-            arguments.add(name);
+        for (var value : optionValues) {
+            arguments.add(optionName);
             arguments.add(value);
         }
     }
@@ -98,19 +107,21 @@ public final class CheckpointArguments {
     /// Returns the model name with which to resume a search. Earlier releases could save the
     /// name of a built-in model as an absolute path. This method converts such a path back to
     /// the name.
-    private static String model(String savedModel, String type) {
-        var path = Path.of(savedModel);
-        var name = String.valueOf(path.getFileName());
-        boolean namesBuiltIn =
+    private static String modelNameToResume(String savedModelName, String modelClassName) {
+        var path = Path.of(savedModelName);
+        var fileName = String.valueOf(path.getFileName());
+        boolean isBuiltInModelName =
                 path.isAbsolute()
                         && Library.builtIn()
-                                .entry(name)
-                                .filter(entry -> entry.type().getName().equals(type))
+                                .entry(fileName)
+                                .filter(entry -> entry.type().getName().equals(modelClassName))
                                 .isPresent();
-        return namesBuiltIn && !(Files.exists(path) && isModel(savedModel)) ? name : savedModel;
+        return isBuiltInModelName && !(Files.exists(path) && isLoadableModel(savedModelName))
+                ? fileName
+                : savedModelName;
     }
 
-    private static boolean isModel(String modelName) {
+    private static boolean isLoadableModel(String modelName) {
         try {
             return !Loader.load(modelName).name().isEmpty();
         } catch (LoadException | MistakeException _) {

@@ -2,11 +2,11 @@ package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.protocols.internal.JavaCommand;
 
@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 /// `SPARK_HOME`.
 public final class ClusterProcess {
 
-    private static final String MODULE = "launcher/spark";
+    private static final String SPARK_MODULE = "launcher/spark";
 
-    /// The folder of a checkout into which [#MODULE] installs Spark.
+    /// The folder of a checkout into which [#SPARK_MODULE] installs Spark.
     private static final String SPARK_HOME = "explorer/cluster/target/spark";
 
-    private static final String JAR = "ironwright/ironwright-cluster.jar";
+    private static final String CLUSTER_JAR = "ironwright/ironwright-cluster.jar";
 
     /// The JDK packages that Spark accesses reflectively. Spark opens them for its own
     /// executors.
@@ -56,24 +56,26 @@ public final class ClusterProcess {
     }
 
     /// Returns whether `--cluster` was given and this JVM lacks Spark.
-    public static boolean isNeeded(ParsedOptions parsedOptions) {
-        return parsedOptions.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
+    public static boolean needsChildJvm(ParsedOptions parsedOptions) {
+        return parsedOptions.hasOption(SearchOptions.CLUSTER_OPTION)
+                && ClusterProvider.findProvider().isEmpty();
     }
 
     /// Rejects a remote cluster without a shared checkpoint folder, and `--every` with any
     /// cluster.
     static void validateCheckpointOptions(ParsedOptions parsedOptions) {
-        var master = parsedOptions.text(SearchOptions.CLUSTER);
-        if (master.isPresent() && parsedOptions.has("--every")) {
-            throw Failure.refused(
+        var sparkMaster = parsedOptions.stringValue(SearchOptions.CLUSTER_OPTION);
+        if (sparkMaster.isPresent() && parsedOptions.hasOption("--every")) {
+            throw CommandFailure.usageError(
                     "--every cannot be combined with --cluster, which saves after every"
                             + " search level; omit --every");
         }
-        if (master.isPresent()
-                && !master.get().startsWith("local")
-                && !parsedOptions.has(SearchOptions.CHECKPOINT)) {
-            throw Failure.refused(
-                    "a folder shared by all machines is required for --cluster " + master.get(),
+        if (sparkMaster.isPresent()
+                && !sparkMaster.get().startsWith("local")
+                && !parsedOptions.hasOption(SearchOptions.CHECKPOINT_OPTION)) {
+            throw CommandFailure.usageError(
+                    "a folder shared by all machines is required for --cluster "
+                            + sparkMaster.get(),
                     "Specify one with --checkpoint DIR.");
         }
     }
@@ -89,7 +91,7 @@ public final class ClusterProcess {
     public ExitCode run(
             String command, ParsedOptions parsedOptions, ParsedOptions effectiveOptions) {
         try {
-            return start(sparkHome(), command, parsedOptions, effectiveOptions);
+            return runChildJvm(sparkHome(), command, parsedOptions, effectiveOptions);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -103,24 +105,24 @@ public final class ClusterProcess {
     private Path sparkHome() throws IOException, InterruptedException {
         var packagedSpark = PackagedSpark.find();
         if (packagedSpark.isPresent()) {
-            return packagedSpark.get().home(System.getenv());
+            return packagedSpark.get().sparkHome(System.getenv());
         }
-        var checkout = Installation.current().map(Installation::home);
-        if (checkout.isEmpty()) {
-            throw Failure.refused(
+        var checkoutRoot = Installation.current().map(Installation::homeFolder);
+        if (checkoutRoot.isEmpty()) {
+            throw CommandFailure.usageError(
                     "--cluster requires Apache Spark, which is not on the class path",
                     "Use a package or a checkout: see docs/spark.md.");
         }
-        build(checkout.get());
-        return checkout.get().resolve(SPARK_HOME);
+        buildSparkModule(checkoutRoot.get());
+        return checkoutRoot.get().resolve(SPARK_HOME);
     }
 
     /// Builds the Spark module with Maven if its jar is missing or older than the launcher's
     /// build.
-    private void build(Path root) throws IOException, InterruptedException {
-        var target = root.resolve(SPARK_HOME);
-        var sparkJar = target.resolve(JAR);
-        var launcherStamp = root.resolve("launcher/target/ironwright/stamp");
+    private void buildSparkModule(Path checkoutRoot) throws IOException, InterruptedException {
+        var sparkHome = checkoutRoot.resolve(SPARK_HOME);
+        var sparkJar = sparkHome.resolve(CLUSTER_JAR);
+        var launcherStamp = checkoutRoot.resolve("launcher/target/ironwright/stamp");
         if (Files.exists(sparkJar)
                 && Files.exists(launcherStamp)
                 && Files.getLastModifiedTime(sparkJar)
@@ -129,73 +131,89 @@ public final class ClusterProcess {
             return;
         }
         console.printErr("Building Apache Spark support. The first build downloads 222 MB.");
-        Files.createDirectories(target);
-        var log = target.resolve("build.log");
-        var maven =
+        Files.createDirectories(sparkHome);
+        var buildLog = sparkHome.resolve("build.log");
+        var mavenBuilder =
                 new ProcessBuilder(
-                                root.resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd")
+                                checkoutRoot
+                                        .resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd")
                                         .toString(),
                                 "-B",
                                 "-ntp",
                                 "-Pstart,cluster",
                                 "-pl",
-                                MODULE,
+                                SPARK_MODULE,
                                 "-am",
                                 "package")
-                        .directory(root.toFile())
+                        .directory(checkoutRoot.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
-        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        if (maven.start().waitFor() != 0) {
-            throw Failure.refused("the build of Apache Spark support failed; see " + log);
+                        .redirectOutput(buildLog.toFile());
+        mavenBuilder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        if (mavenBuilder.start().waitFor() != 0) {
+            throw CommandFailure.usageError(
+                    "the build of Apache Spark support failed; see " + buildLog);
         }
         // Spark recognizes an installation by this file.
-        Files.writeString(target.resolve("RELEASE"), "Spark for Ironwright\n");
+        Files.writeString(sparkHome.resolve("RELEASE"), "Spark for Ironwright\n");
     }
 
     /// Returns the JVM option that limits the heap. Under Spark, all search data is on the
     /// heap.
     private static String heapOption(ParsedOptions parsedOptions) {
         return parsedOptions
-                .text("--memory")
-                .map(size -> "-Xmx" + size)
+                .stringValue("--memory")
+                .map(heapSize -> "-Xmx" + heapSize)
                 .orElse("-XX:MaxRAMPercentage=75");
     }
 
     /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
-    static List<String> classPath(Path spark, Map<String, String> environment) {
-        var jar = PackagedSpark.find().map(PackagedSpark::jar).orElseGet(() -> spark.resolve(JAR));
+    static List<String> classPath(Path sparkHome, Map<String, String> environment) {
+        var clusterJar =
+                PackagedSpark.find()
+                        .map(PackagedSpark::clusterJar)
+                        .orElseGet(() -> sparkHome.resolve(CLUSTER_JAR));
         // A Windows path cannot contain the wildcard.
-        var jars = spark.resolve("jars") + spark.getFileSystem().getSeparator() + "*";
+        var sparkJarsWildcard =
+                sparkHome.resolve("jars") + sparkHome.getFileSystem().getSeparator() + "*";
         return Stream.concat(
-                        Stream.of(jar.toString(), jars),
+                        Stream.of(clusterJar.toString(), sparkJarsWildcard),
                         Stream.ofNullable(environment.get("HADOOP_CONF_DIR")))
                 .toList();
     }
 
-    private ExitCode start(
-            Path spark, String command, ParsedOptions parsedOptions, ParsedOptions effectiveOptions)
+    private ExitCode runChildJvm(
+            Path sparkHome,
+            String command,
+            ParsedOptions parsedOptions,
+            ParsedOptions effectiveOptions)
             throws IOException, InterruptedException {
-        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effectiveOptions)));
-        OPENED_PACKAGES.forEach(
-                each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
-        options.add("--sun-misc-unsafe-memory-access=allow");
-        options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
-        options.add("-D" + Interruption.FROM_PARENT + "=true");
-        var classPath = classPath(spark, System.getenv());
-        var args = Stream.concat(Stream.of(command), parsedOptions.words().stream()).toList();
-        var commandLine = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
-        var process = new ProcessBuilder(commandLine).inheritIO();
-        process.environment().putIfAbsent("SPARK_HOME", spark.toString());
-        process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
-        if (effectiveOptions.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
-            process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
+        var jvmOptions =
+                new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effectiveOptions)));
+        OPENED_PACKAGES.forEach(packageName ->
+                jvmOptions.add("--add-opens=java.base/" + packageName + "=ALL-UNNAMED"));
+        jvmOptions.add("--sun-misc-unsafe-memory-access=allow");
+        jvmOptions.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
+        jvmOptions.add("-D" + InterruptHandler.FORWARDED_BY_PARENT_PROPERTY + "=true");
+        var classPath = classPath(sparkHome, System.getenv());
+        var args =
+                Stream.concat(Stream.of(command), parsedOptions.originalArguments().stream())
+                        .toList();
+        var commandLine =
+                JavaCommand.of(jvmOptions, classPath, "dev.ironwright.launcher.Main", args);
+        var processBuilder = new ProcessBuilder(commandLine).inheritIO();
+        processBuilder.environment().putIfAbsent("SPARK_HOME", sparkHome.toString());
+        processBuilder.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
+        if (effectiveOptions
+                .stringValue(SearchOptions.CLUSTER_OPTION)
+                .orElse("")
+                .startsWith("local")) {
+            processBuilder.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
         }
-        var child = process.start();
-        Interruption.passOn(child::destroy);
-        int exitStatus = child.waitFor();
+        var childProcess = processBuilder.start();
+        InterruptHandler.forwardInterrupts(childProcess::destroy);
+        int exitStatus = childProcess.waitFor();
         return Stream.of(ExitCode.values())
-                .filter(code -> code.number() == exitStatus)
+                .filter(exitCode -> exitCode.number() == exitStatus)
                 .findFirst()
                 .orElse(ExitCode.SYSTEM);
     }

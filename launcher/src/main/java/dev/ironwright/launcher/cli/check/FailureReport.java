@@ -1,11 +1,11 @@
 package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.MistakeText;
+import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.launcher.ci.CheckSubject;
-import dev.ironwright.launcher.ci.Finding;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.ci.CiFinding;
+import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.Json;
@@ -17,66 +17,81 @@ import java.util.List;
 import java.util.Optional;
 
 /// Prints a command's failure to standard error and, if requested, as JSON or a CI report.
-public record FailureReport(Failure failure) {
+public record FailureReport(CommandFailure failure) {
 
     /// Prints the failure in the requested format.
     ///
-    /// @param model the model named on the command line, if any
+    /// @param modelName the model named on the command line, if any
     /// @param arguments the command line
-    public void report(
-            Format format, Optional<String> model, List<String> arguments, Console console) {
-        print(console);
-        if (format == Format.JSON) {
-            console.print(Json.write(json(model)));
-        } else if (format.isReport()) {
-            var subject = new CheckSubject(model.orElse("ironwright"), arguments);
-            CheckReportOutput.fail(format, subject, findings(), console);
+    public void printInFormat(
+            OutputFormat format,
+            Optional<String> modelName,
+            List<String> arguments,
+            Console console) {
+        printToStderr(console);
+        if (format == OutputFormat.JSON) {
+            console.print(Json.serialize(toJson(modelName)));
+        } else if (format.isCiReport()) {
+            var subject = new CheckSubject(modelName.orElse("ironwright"), arguments);
+            CiReportOutput.printFailureReport(format, subject, findings(), console);
         }
     }
 
-    private void print(Console console) {
+    private void printToStderr(Console console) {
         var style = console.errStyle();
-        var summary = LineWrapper.fold(style.bad("ironwright: ") + Failure.message(failure), "  ");
+        var summary =
+                LineWrapper.wrap(
+                        style.styleError("ironwright: ") + CommandFailure.messageOf(failure), "  ");
         switch (failure.detail()) {
-            case Failure.General(var _, var advice) -> {
+            case CommandFailure.GeneralError(var _, var advice) -> {
                 console.printErr(summary);
-                advice.ifPresent(text -> console.printErr(LineWrapper.fold("  " + text, "  ")));
+                advice.ifPresent(failureText ->
+                        console.printErr(LineWrapper.wrap("  " + failureText, "  ")));
             }
-            case Failure.Uncompiled(var diagnostics) -> {
-                diagnostics.forEach(each -> console.printErr(each.render()));
+            case CommandFailure.CompileErrors(var diagnostics) -> {
+                diagnostics.forEach(diagnostic -> console.printErr(diagnostic.render()));
                 console.printErr(summary);
             }
-            case Failure.Mistaken(var errors, var sources) -> {
-                var text = new MistakeText(sources, style);
-                errors.forEach(error -> console.printErr(text.lines(error)));
+            case CommandFailure.ModelErrors(var errors, var sources) -> {
+                var failureText = new ModelErrorText(sources, style);
+                errors.forEach(error -> console.printErr(failureText.formatLines(error)));
                 console.printErr(summary);
             }
         }
     }
 
-    private List<Finding> findings() {
+    private List<CiFinding> findings() {
         return switch (failure.detail()) {
-            case Failure.Uncompiled(var diagnostics) ->
+            case CommandFailure.CompileErrors(var diagnostics) ->
                     diagnostics.stream()
-                            .map(each ->
-                                    error("compiler", each.message(), each.render(), spanOf(each)))
+                            .map(problem ->
+                                    errorFinding(
+                                            "compiler",
+                                            problem.message(),
+                                            problem.render(),
+                                            spanOf(problem)))
                             .toList();
-            case Failure.Mistaken(var errors, var sources) ->
+            case CommandFailure.ModelErrors(var errors, var sources) ->
                     errors.stream()
-                            .map(each -> {
-                                var location = sources.flatMap(it -> it.locate(each.site()));
-                                return error("model", each.what(), each.usualCause(), location);
+                            .map(problem -> {
+                                var location = sources.flatMap(it -> it.locate(problem.site()));
+                                return errorFinding(
+                                        "model", problem.what(), problem.usualCause(), location);
                             })
                             .toList();
-            case Failure.General _ ->
-                    List.of(Finding.of("check", Finding.Outcome.ERROR, Failure.message(failure)));
+            case CommandFailure.GeneralError _ ->
+                    List.of(
+                            CiFinding.of(
+                                    "check",
+                                    CiFinding.Outcome.ERROR,
+                                    CommandFailure.messageOf(failure)));
         };
     }
 
-    private static Finding error(
+    private static CiFinding errorFinding(
             String name, String message, String detail, Optional<Span> location) {
-        return new Finding(
-                name, Finding.Outcome.ERROR, "", message, List.of(detail), location, List.of());
+        return new CiFinding(
+                name, CiFinding.Outcome.ERROR, "", message, List.of(detail), location, List.of());
     }
 
     private static Optional<Span> spanOf(Diagnostic diagnostic) {
@@ -86,13 +101,14 @@ public record FailureReport(Failure failure) {
                 : Optional.of(new Span(file, diagnostic.line(), diagnostic.line()));
     }
 
-    private CheckJson json(Optional<String> model) {
+    private CheckJson toJson(Optional<String> modelName) {
         return switch (failure.detail()) {
-            case Failure.General(var kind, var _) ->
-                    CheckJson.failed(model, kind, Failure.message(failure));
-            case Failure.Uncompiled(var diagnostics) -> CheckJson.uncompilable(model, diagnostics);
-            case Failure.Mistaken(var errors, var sources) ->
-                    CheckJson.malformed(model, errors, sources);
+            case CommandFailure.GeneralError(var failureKind, var _) ->
+                    CheckJson.ofFailure(modelName, failureKind, CommandFailure.messageOf(failure));
+            case CommandFailure.CompileErrors(var diagnostics) ->
+                    CheckJson.ofCompileErrors(modelName, diagnostics);
+            case CommandFailure.ModelErrors(var errors, var sources) ->
+                    CheckJson.ofModelErrors(modelName, errors, sources);
         };
     }
 }

@@ -3,24 +3,24 @@ package dev.ironwright.launcher.cli.check;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.liveness.GoalObstacles;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.liveness.UnreachedGoalExplainer;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.TraceText;
-import dev.ironwright.invariants.scenario.PathFinder;
+import dev.ironwright.invariants.scenario.ShortestPathFinder;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.ContinuationTarget;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.GoalJson;
 import dev.ironwright.launcher.json.Json;
@@ -32,143 +32,157 @@ import java.util.List;
 import java.util.Optional;
 
 /// Implements `check --goal`, which finds a shortest trace to a goal and checks no other claim.
-record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions parsed) {
+record GoalSearch(
+        CheckArguments checkArguments, LoadedModel loadedModel, ParsedOptions parsedOptions) {
 
     ExitCode run(Console console) {
         rejectExpectOption();
-        if (parsed.format().isReport()) {
-            throw Failure.refused("--goal does not support CI reports; use --format text or json");
+        if (parsedOptions.outputFormat().isCiReport()) {
+            throw CommandFailure.usageError(
+                    "--goal does not support CI reports; use --format text or json");
         }
-        var goal = parsed.text("--goal").orElseThrow();
-        var textConsole = request.trace().isStandardOutput() ? console.redirectedToErr() : console;
-        boolean text = parsed.format() == Format.TEXT;
-        if (text) {
+        var goalName = parsedOptions.stringValue("--goal").orElseThrow();
+        var textConsole =
+                checkArguments.traceFile().isStandardOutput() ? console.redirectedToErr() : console;
+        boolean isTextFormat = parsedOptions.outputFormat() == OutputFormat.TEXT;
+        if (isTextFormat) {
             textConsole.print(
-                    new HeaderText(textConsole.style())
-                            .header(
-                                    loadedModel.spec(),
+                    new HeaderText(textConsole.outStyle())
+                            .headerLines(
+                                    loadedModel.modelName(),
                                     loadedModel.instance(),
-                                    request.rerunCommand()));
+                                    checkArguments.rerunCommand()));
             textConsole.print("");
         }
-        var result = search(goal, console);
-        var trace = trace(result).map(it -> loadedModel.goalTrace(it, goal));
-        var obstacles = obstacles(goal, result);
-        var closestTrace = obstacles.stream().findFirst().map(loadedModel::goalTrace);
-        var writtenTrace = request.trace().write(trace.or(() -> closestTrace), console);
-        if (text) {
-            var out = new DocumentBuilder();
+        var searchResult = search(goalName, console);
+        var trace = foundTrace(searchResult).map(it -> loadedModel.goalTraceItf(it, goalName));
+        var obstacles = findObstacles(goalName, searchResult);
+        var closestGoalTrace = obstacles.stream().findFirst().map(loadedModel::goalTraceItf);
+        var writtenTrace =
+                checkArguments.traceFile().write(trace.or(() -> closestGoalTrace), console);
+        if (isTextFormat) {
+            var documentBuilder = new DocumentBuilder();
             obstacles.forEach(
-                    new Counterexamples(loadedModel.instance(), loadedModel.loaded().sources(), out)
-                            ::obstacle);
-            textConsole.print(out.build());
-            printResult(goal, result, textConsole);
-            writtenTrace.note().ifPresent(textConsole::print);
+                    new CounterexampleWriter(
+                                    loadedModel.instance(),
+                                    loadedModel.compiledModel().sources(),
+                                    documentBuilder)
+                            ::addGoalObstacle);
+            textConsole.print(documentBuilder.build());
+            printResult(goalName, searchResult, textConsole);
+            writtenTrace.userMessage().ifPresent(textConsole::print);
         } else {
-            var explanations =
-                    ObstacleJson.of(obstacles, loadedModel.instance(), loadedModel::goalTrace);
+            var obstaclesJson =
+                    ObstacleJson.of(obstacles, loadedModel.instance(), loadedModel::goalTraceItf);
             var json =
                     GoalJson.of(
-                            loadedModel.spec(),
+                            loadedModel.modelName(),
                             loadedModel.instance(),
-                            goal,
-                            result,
+                            goalName,
+                            searchResult,
                             trace,
-                            explanations);
-            console.print(Json.write(json));
+                            obstaclesJson);
+            console.print(Json.serialize(json));
         }
-        return writtenTrace.exit() == ExitCode.OK
-                ? ContinuationTarget.exitCode(result)
-                : writtenTrace.exit();
+        return writtenTrace.exitCode() == ExitCode.OK
+                ? ContinuationTarget.exitCode(searchResult)
+                : writtenTrace.exitCode();
     }
 
-    private List<GoalObstacle> obstacles(String goal, PathFinder.Way result) {
-        if (!(result instanceof PathFinder.Way.None)) {
+    private List<GoalObstacle> findObstacles(
+            String goalName, ShortestPathFinder.PathResult searchResult) {
+        if (!(searchResult instanceof ShortestPathFinder.PathResult.Unreachable)) {
             return List.of();
         }
-        var control = new Control();
-        Interruption.onFirst(control::stop);
-        var startTrace = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
-        return GoalObstacles.of(
+        var searchControl = new Control();
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
+        var startTrace =
+                StartState.of(parsedOptions).map(it -> it.replayPrefix(loadedModel.instance()));
+        return UnreachedGoalExplainer.of(
                 loadedModel.instance(),
-                List.of(goal),
+                List.of(goalName),
                 startTrace,
-                request.plan().maxTime(),
-                control);
+                checkArguments.searchPlan().maxTime(),
+                searchControl);
     }
 
     private void rejectExpectOption() {
-        if (parsed.has("--expect")) {
-            throw Failure.refused(
+        if (parsedOptions.hasOption("--expect")) {
+            throw CommandFailure.usageError(
                     "--goal cannot be combined with --expect",
                     "Use the exit code instead: 0 if reached, 18 if"
                             + " unreachable, 78 if stopped at a limit.");
         }
     }
 
-    private PathFinder.Way search(String goal, Console console) {
-        var control = new Control();
-        var line = new ProgressLine(console, System::nanoTime);
-        var startTrace = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
-        Interruption.onFirst(control::stop);
+    private ShortestPathFinder.PathResult search(String goalName, Console console) {
+        var searchControl = new Control();
+        var progressLine = new ProgressLine(console, System::nanoTime);
+        var startTrace =
+                StartState.of(parsedOptions).map(it -> it.replayPrefix(loadedModel.instance()));
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
         try {
-            return new PathFinder(loadedModel.instance(), request.plan())
-                    .toGoal(startTrace, goal, control, new ProgressText(line));
+            return new ShortestPathFinder(loadedModel.instance(), checkArguments.searchPlan())
+                    .findPathToGoal(
+                            startTrace, goalName, searchControl, new ProgressText(progressLine));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         } finally {
-            line.done();
+            progressLine.erase();
         }
     }
 
-    private static Optional<Trace> trace(PathFinder.Way result) {
-        return result instanceof PathFinder.Way.Found(var trace, var _)
+    private static Optional<Trace> foundTrace(ShortestPathFinder.PathResult searchResult) {
+        return searchResult instanceof ShortestPathFinder.PathResult.PathFound(var trace, var _)
                 ? Optional.of(trace)
                 : Optional.empty();
     }
 
-    private void printResult(String goal, PathFinder.Way result, Console console) {
-        trace(result)
+    private void printResult(
+            String goalName, ShortestPathFinder.PathResult searchResult, Console console) {
+        foundTrace(searchResult)
                 .ifPresent(trace -> {
                     console.print(
-                            new TraceText(console.style())
-                                    .lines(TraceTree.of(trace, loadedModel.instance())));
+                            new TraceText(console.outStyle())
+                                    .formatLines(TraceTree.of(trace, loadedModel.instance())));
                     console.print("");
                 });
-        console.print(LineWrapper.fold(resultSentence(goal, result, console), "  "));
+        console.print(LineWrapper.wrap(resultSentence(goalName, searchResult, console), "  "));
     }
 
-    private String resultSentence(String goal, PathFinder.Way result, Console console) {
-        var style = console.style();
-        return switch (result) {
-            case PathFinder.Way.Found(var trace, var _) ->
-                    style.good("Reached: ")
-                            + goal
+    private String resultSentence(
+            String goalName, ShortestPathFinder.PathResult searchResult, Console console) {
+        var style = console.outStyle();
+        return switch (searchResult) {
+            case ShortestPathFinder.PathResult.PathFound(var trace, var _) ->
+                    style.styleSuccess("Reached: ")
+                            + goalName
                             + " is met after "
-                            + Words.count(trace.length() - 1L, "step")
-                            + (request.plan().order().shortest()
+                            + TextFormat.formatCount(trace.length() - 1L, "step")
+                            + (checkArguments.searchPlan().order().shortest()
                                     ? "; no shorter trace exists."
                                     : "; a shorter trace may exist.");
-            case PathFinder.Way.None(var census) ->
-                    style.bad("Not reached: ")
-                            + goal
+            case ShortestPathFinder.PathResult.Unreachable(var searchStatistics) ->
+                    style.styleError("Not reached: ")
+                            + goalName
                             + " is true in none of the "
-                            + Words.count(census.distinct(), "state")
-                            + (parsed.has("--from")
+                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
+                            + (parsedOptions.hasOption("--from")
                                     ? " reachable from the start state"
                                     : " within the bounds")
-                            + ModelWords.constrained(
-                                    ModelWords.constraints(loadedModel.instance().model()))
+                            + ModelDescriptions.constraintsPhrase(
+                                    ModelDescriptions.constraintNames(
+                                            loadedModel.instance().model()))
                             + ".";
-            case PathFinder.Way.Unknown(var _, var census) ->
-                    style.careful("Unknown: ")
+            case ShortestPathFinder.PathResult.Inconclusive(var _, var searchStatistics) ->
+                    style.styleWarning("Unknown: ")
                             + "the search reached a limit before "
-                            + goal
+                            + goalName
                             + " was met in any of "
-                            + Words.count(census.distinct(), "state")
+                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
                             + ".";
-            case PathFinder.Way.Failed(var error, var _) ->
-                    style.bad("Error: ") + error.what() + ".";
+            case ShortestPathFinder.PathResult.ModelFailed(var error, var _) ->
+                    style.styleError("Error: ") + error.what() + ".";
         };
     }
 }

@@ -1,13 +1,13 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.invariants.report.Expectation;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ExpectedVerdict;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TimeLimit;
@@ -22,31 +22,32 @@ import java.util.List;
 public final class LivenessCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
+    public CommandSpec commandSpec() {
         var options =
-                Options.list(
-                        Options.set(),
-                        Options.property(),
-                        Options.network(),
-                        Options.workers(),
-                        Options.value("--max-depth", "N", "limits the search depth to N"),
-                        Options.value("--max-states", "N", "stops after N distinct states"),
-                        Options.value(
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.propertyOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
+                        OptionSpecs.valueOption(
+                                "--max-states", "N", "stops after N distinct states"),
+                        OptionSpecs.valueOption(
                                 "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
-                        Options.choice(
+                        OptionSpecs.choiceOption(
                                 "--expect",
-                                Expectation.labels(),
+                                ExpectedVerdict.verdictLabels(),
                                 "exits with status 0 if this is the verdict, otherwise 19;",
                                 "liveness:NAME also specifies the claim"),
-                        Options.value(
+                        OptionSpecs.valueOption(
                                 "--at",
                                 "FILE.itf.json[:N]",
                                 "instead of checking, shows which link of each proof chain",
                                 "holds in each state of a trace (or in state N)"),
-                        Options.format(),
-                        Options.trace(),
+                        OptionSpecs.formatOption(),
+                        OptionSpecs.traceFileOption(),
                         OutputFile.forceOption());
-        return Options.spec(
+        return OptionSpecs.commandSpec(
                         "Checks liveness claims under the model's fairness assumptions.",
                         options,
                         List.of(
@@ -54,32 +55,36 @@ public final class LivenessCommand implements Command {
                                         + " rightHanded=true --set fair=STRONG",
                                 "liveness peterson --set fair=true --property NobodyStarves",
                                 "liveness lock --at trace.itf.json:3"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        if (parsedOptions.has("--at")) {
+        if (parsedOptions.hasOption("--at")) {
             return new ChainPositionQuery(parsedOptions, console).run();
         }
-        var request = CheckArguments.ofLiveness(parsedOptions);
-        request.trace().rejectStdoutConflict(parsedOptions.format());
-        var limit = new TimeLimit(request.plan().maxTime());
+        var checkArguments = CheckArguments.ofLiveness(parsedOptions);
+        checkArguments.traceFile().rejectStdoutConflict(parsedOptions.outputFormat());
+        var timeLimit = new TimeLimit(checkArguments.searchPlan().maxTime());
         var loadedModel =
-                limit.load(() -> withLivenessClaimsOnly(request.choice().load(), request.choice()));
-        return CheckCommand.check(
-                new CheckCommand.Run(request, loadedModel, limit, parsedOptions), console);
+                timeLimit.loadWithinLimit(() ->
+                        withLivenessClaimsOnly(
+                                checkArguments.modelChoice().load(), checkArguments.modelChoice()));
+        return CheckCommand.checkAndReport(
+                new CheckCommand.CheckRun(checkArguments, loadedModel, timeLimit, parsedOptions),
+                console);
     }
 
     /// Restricts the model to its liveness claims.
-    private static LoadedModel withLivenessClaimsOnly(LoadedModel loadedModel, ModelChoice choice) {
-        var livenessClaims = ModelWords.temporal(loadedModel.instance().model());
+    private static LoadedModel withLivenessClaimsOnly(
+            LoadedModel loadedModel, ModelChoice modelChoice) {
+        var livenessClaims = ModelDescriptions.livenessNames(loadedModel.instance().model());
         if (livenessClaims.isEmpty()) {
-            throw Failure.refused(
-                    "no liveness claim is enabled with these bounds in " + loadedModel.spec(),
+            throw CommandFailure.usageError(
+                    "no liveness claim is enabled with these bounds in " + loadedModel.modelName(),
                     "Add a LeadsTo, AlwaysEventually, EventuallyAlways or"
                             + " Chain claim, or enable one with --set.");
         }
-        return loadedModel.claiming(livenessClaims, choice.network());
+        return loadedModel.withClaims(livenessClaims, modelChoice.networkOverride());
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.protocols.internal.Installation;
 
 import java.nio.file.Files;
@@ -13,25 +13,27 @@ record PackagedSpark(Installation installation) {
 
     /// Returns empty unless this process runs from a package.
     static Optional<PackagedSpark> find() {
-        return Installation.current().filter(Installation::isPackage).map(PackagedSpark::new);
+        return Installation.current()
+                .filter(Installation::isInstalledPackage)
+                .map(PackagedSpark::new);
     }
 
-    Path jar() {
-        return installation.app().resolve("spark/ironwright-cluster.jar");
+    Path clusterJar() {
+        return installation.appFolder().resolve("spark/ironwright-cluster.jar");
     }
 
     /// Returns the user's Spark installation, as named by `SPARK_HOME`.
-    Path home(Map<String, String> environment) {
-        var home = environment.getOrDefault("SPARK_HOME", "");
-        if (home.isBlank() || !Files.isDirectory(Path.of(home, "jars"))) {
-            throw Failure.refused(
+    Path sparkHome(Map<String, String> environment) {
+        var sparkHome = environment.getOrDefault("SPARK_HOME", "");
+        if (sparkHome.isBlank() || !Files.isDirectory(Path.of(sparkHome, "jars"))) {
+            throw CommandFailure.usageError(
                     "--cluster requires Apache Spark 4.3, but "
-                            + (home.isBlank()
+                            + (sparkHome.isBlank()
                                     ? "SPARK_HOME is not set"
-                                    : "SPARK_HOME has no jars folder: " + home),
+                                    : "SPARK_HOME has no jars folder: " + sparkHome),
                     "Set SPARK_HOME to a Spark installation, or run %s with spark-submit."
-                            .formatted(jar()));
+                            .formatted(clusterJar()));
         }
-        return Path.of(home).toAbsolutePath();
+        return Path.of(sparkHome).toAbsolutePath();
     }
 }

@@ -21,7 +21,7 @@ public final class ClassPathOption {
     public static final String NAME = "--class-path";
 
     /// The commands that load a user's model.
-    public static final Set<String> COMMANDS =
+    public static final Set<String> SUPPORTING_COMMANDS =
             Set.of(
                     "window",
                     "list",
@@ -44,27 +44,27 @@ public final class ClassPathOption {
 
     private ClassPathOption() {}
 
-    public static OptionSpec spec() {
-        return Options.value(
+    public static OptionSpec optionSpec() {
+        return OptionSpecs.valueOption(
                 NAME, "PATH", "jars and class folders that the model uses, as for java");
     }
 
     /// Returns the entries as absolute paths, with wildcards expanded.
-    public static List<Path> of(ParsedOptions options) {
+    public static List<Path> parseEntries(ParsedOptions options) {
         var entries = new ArrayList<Path>();
         for (var entry :
                 Splitter.on(File.pathSeparatorChar)
                         .omitEmptyStrings()
-                        .split(options.text(NAME).orElse(""))) {
+                        .split(options.stringValue(NAME).orElse(""))) {
             try {
-                for (var path : expand(entry)) {
+                for (var path : expandWildcard(entry)) {
                     if (!Files.isDirectory(path)) {
                         new ZipFile(path.toFile()).close();
                     }
                     entries.add(path.toAbsolutePath().normalize());
                 }
             } catch (IOException | InvalidPathException _) {
-                throw Failure.refused(
+                throw CommandFailure.usageError(
                         "a class path entry is not a readable jar or folder: " + entry,
                         "Check the entries of --class-path, which are separated by '%s'."
                                 .formatted(File.pathSeparator));
@@ -74,13 +74,13 @@ public final class ClassPathOption {
     }
 
     /// Returns the option's value in a form that is independent of the working directory.
-    public static String absolute(ParsedOptions options) {
-        return of(options).stream()
+    public static String absoluteClassPath(ParsedOptions options) {
+        return parseEntries(options).stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static List<Path> expand(String entry) throws IOException {
+    private static List<Path> expandWildcard(String entry) throws IOException {
         if (!entry.endsWith("*")) {
             return List.of(Path.of(entry));
         }

@@ -10,7 +10,7 @@ import java.io.IOException;
 public interface Command {
 
     /// Returns a new specification of the options. The caller adds the name and `--help`.
-    CommandSpec spec();
+    CommandSpec commandSpec();
 
     /// Runs the command. The caller reports exceptions in the requested output format.
     ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException;

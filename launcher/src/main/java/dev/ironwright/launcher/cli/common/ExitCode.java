@@ -46,9 +46,10 @@ public enum ExitCode {
     public static ExitCode of(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Holds _ -> OK;
-            case Verdict.HoldsWithin(var limit, var _, var _) ->
-                    limit == CANCELLED ? INTERRUPTED : LIMIT;
-            case Verdict.Violated violated -> violated.beside().isPresent() ? UNREFINED : VIOLATED;
+            case Verdict.HoldsWithin(var reachedLimit, var _, var _) ->
+                    reachedLimit == CANCELLED ? INTERRUPTED : LIMIT;
+            case Verdict.Violated violation ->
+                    violation.beside().isPresent() ? UNREFINED : VIOLATED;
             case Verdict.NotLive _, Verdict.BrokenLink _ -> NOT_LIVE;
             case Verdict.Deadlock _ -> DEADLOCK;
             case Verdict.Unreached _ -> UNREACHED;
@@ -57,8 +58,8 @@ public enum ExitCode {
     }
 
     /// Returns the exit code for a model error detected during the search.
-    public static ExitCode ofSearchError(Mistake.Kind kind) {
-        return switch (kind) {
+    public static ExitCode ofSearchError(Mistake.Kind errorKind) {
+        return switch (errorKind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> STEP_FAILED;
             case STEP_THREW, STEP_HANGS, UNSTABLE, NO_SUCH_HOST, CLAIM_THREW -> STEP_FAILED;
             case MALFORMED, NO_INITIAL_STATE, STATIC_MUTABLE, IMPURE, NO_DOMAIN -> MODEL;
@@ -67,8 +68,8 @@ public enum ExitCode {
     }
 
     /// Returns the exit code for a model error detected while loading.
-    static ExitCode ofLoadError(Mistake.Kind kind) {
-        return switch (kind) {
+    static ExitCode ofLoadError(Mistake.Kind errorKind) {
+        return switch (errorKind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> MODEL;
             case STEP_THREW, STEP_HANGS, UNSTABLE, NO_SUCH_HOST, CLAIM_THREW -> STEP_FAILED;
             case MALFORMED, NO_INITIAL_STATE, STATIC_MUTABLE, IMPURE, NO_DOMAIN -> MODEL;

@@ -7,9 +7,9 @@ import com.google.gson.JsonParser;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.invariants.scenario.Assertion;
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
-import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
 
 /// Recognises traces and scenarios written by older releases, which added no checksum, so that
 /// they can be overwritten without `--force`.
@@ -18,17 +18,17 @@ final class LegacyFileDetector {
     private LegacyFileDetector() {}
 
     static boolean isUneditedOutput(String text) {
-        return text.startsWith("{") ? isTrace(text) : isCounterexample(text);
+        return text.startsWith("{") ? isUneditedTrace(text) : isUneditedCounterexample(text);
     }
 
-    private static boolean isTrace(String text) {
+    private static boolean isUneditedTrace(String text) {
         try {
             return JsonParser.parseString(text) instanceof JsonObject trace
-                    && trace.get("#meta") instanceof JsonObject meta
-                    && meta.has("tool")
-                    && meta.get("tool").getAsString().equals("Ironwright")
-                    && !meta.has("ironwright-checksum")
-                    && ItfFile.text(trace).equals(ControlCharacters.json(text));
+                    && trace.get("#meta") instanceof JsonObject metadata
+                    && metadata.has("tool")
+                    && metadata.get("tool").getAsString().equals("Ironwright")
+                    && !metadata.has("ironwright-checksum")
+                    && ItfFile.formatTrace(trace).equals(ControlCharacters.escapeInJson(text));
         } catch (JsonParseException | IllegalStateException _) {
             return false;
         }
@@ -37,19 +37,21 @@ final class LegacyFileDetector {
     /// Returns true if the text is a counterexample scenario that Ironwright wrote and the
     /// user has not edited. Such a scenario consists of steps and one final assertion of a
     /// violation or deadlock.
-    private static boolean isCounterexample(String text) {
+    private static boolean isUneditedCounterexample(String text) {
         try {
             var scenario = Scenario.parse("scenario", text);
             var lines = scenario.lines();
-            return scenario.story().startsWith("Found by ./ironwright ")
-                    && !scenario.story().contains("\n")
-                    && scenario.text().equals(text)
-                    && lines.getLast() instanceof Line.Check(var _, var end)
-                    && (end instanceof Assertion.Violates || end instanceof Assertion.Stuck)
+            return scenario.description().startsWith("Found by ./ironwright ")
+                    && !scenario.description().contains("\n")
+                    && scenario.toText().equals(text)
+                    && lines.getLast() instanceof ScenarioLine.CheckLine(var _, var finalAssertion)
+                    && (finalAssertion instanceof Assertion.ViolatesClaim
+                            || finalAssertion instanceof Assertion.Deadlocked)
                     && lines.subList(0, lines.size() - 1).stream()
                             .allMatch(line ->
-                                    line instanceof Line.Play || line instanceof Line.Start);
-        } catch (ScenarioException _) {
+                                    line instanceof ScenarioLine.StepLine
+                                            || line instanceof ScenarioLine.StartLine);
+        } catch (ScenarioSyntaxException _) {
             return false;
         }
     }

@@ -5,10 +5,10 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.itf.Origin;
+import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
@@ -25,20 +25,20 @@ import java.util.Optional;
 
 /// The model, bounds and claims selected on the command line.
 ///
-/// @param spec the model's name or path
-/// @param settings the bounds set explicitly
-/// @param suggested fallback values, ignored for bounds that the model does not declare
-/// @param properties the claims to check; empty for all
+/// @param modelName the model's name or path
+/// @param boundSettings the bounds set explicitly
+/// @param fallbackSettings fallback values, ignored for bounds that the model does not declare
+/// @param selectedClaims the claims to check; empty for all
 public record ModelChoice(
-        String spec,
-        Map<String, String> settings,
-        Map<String, String> suggested,
-        List<String> properties,
-        Optional<Network> network,
+        String modelName,
+        Map<String, String> boundSettings,
+        Map<String, String> fallbackSettings,
+        List<String> selectedClaims,
+        Optional<Network> networkOverride,
         List<Path> classPath) {
 
     /// A loaded model, instantiated with its bounds.
-    public record LoadedModel(String spec, Loaded loaded, Instance instance) {
+    public record LoadedModel(String modelName, Loaded compiledModel, Instance instance) {
 
         /// Returns the verdict's counterexample in printable form.
         public Optional<TraceTree> counterexampleTree(Verdict verdict) {
@@ -46,92 +46,103 @@ public record ModelChoice(
         }
 
         /// Returns the verdict's counterexample in the Informal Trace Format.
-        public Optional<JsonObject> trace(Verdict verdict) {
-            return ItfTrace.counterexample(spec, loaded, instance, verdict);
+        public Optional<JsonObject> counterexampleItf(Verdict verdict) {
+            return ItfWriter.counterexampleJson(modelName, compiledModel, instance, verdict);
         }
 
         /// Returns this model restricted to the given claims.
-        public LoadedModel claiming(List<String> claims, Optional<Network> networkOverride) {
-            var bounds = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
+        public LoadedModel withClaims(List<String> claimNames, Optional<Network> networkOverride) {
+            var boundSettings =
+                    Maps.transformValues(
+                            ModelDescriptions.boundValues(instance),
+                            ModelDescriptions::formatBoundValue);
             return new LoadedModel(
-                    spec, loaded, loaded.model().claiming(claims).within(bounds, networkOverride));
+                    modelName,
+                    compiledModel,
+                    compiledModel
+                            .model()
+                            .claiming(claimNames)
+                            .within(boundSettings, networkOverride));
         }
 
-        private Origin origin(String label, Optional<String> property) {
-            return Origin.of(spec, loaded, instance, label, property);
+        private TraceOrigin traceOrigin(String verdictLabel, Optional<String> claimName) {
+            return TraceOrigin.of(modelName, compiledModel, instance, verdictLabel, claimName);
         }
 
         /// Returns the trace to a goal in the Informal Trace Format.
-        public JsonObject goalTrace(Trace trace, String goal) {
-            return ItfTrace.json(
-                    origin("reached", Optional.of(goal)), TraceTree.of(trace, instance));
+        public JsonObject goalTraceItf(Trace trace, String goalName) {
+            return ItfWriter.traceJson(
+                    traceOrigin("reached", Optional.of(goalName)), TraceTree.of(trace, instance));
         }
 
         /// Returns the trace to the state closest to an unreachable goal, in the Informal
         /// Trace Format.
-        public JsonObject goalTrace(GoalObstacle obstacle) {
-            return ItfTrace.json(
-                    origin("unreached", Optional.of(obstacle.goal())),
+        public JsonObject goalTraceItf(GoalObstacle obstacle) {
+            return ItfWriter.traceJson(
+                    traceOrigin("unreached", Optional.of(obstacle.goalName())),
                     TraceTree.of(obstacle.trace(), instance));
         }
 
         /// Returns a trace in the Informal Trace Format.
-        public JsonObject trace(Trace trace, String label, Optional<String> property) {
-            return ItfTrace.json(origin(label, property), TraceTree.of(trace, instance));
+        public JsonObject toItfTrace(Trace trace, String verdictLabel, Optional<String> claimName) {
+            return ItfWriter.traceJson(
+                    traceOrigin(verdictLabel, claimName), TraceTree.of(trace, instance));
         }
     }
 
     public static ModelChoice of(ParsedOptions options) {
         return new ModelChoice(
-                options.parameter(0).orElseThrow(),
-                options.settings("--set"),
+                options.positionalArgument(0).orElseThrow(),
+                options.nameValuePairs("--set"),
                 Map.of(),
-                options.all("--property"),
-                options.network("--network"),
-                ClassPathOption.of(options));
+                options.allValues("--property"),
+                options.networkOverride("--network"),
+                ClassPathOption.parseEntries(options));
     }
 
     /// Returns a copy that selects the given claims, or all claims if the list is empty.
-    public ModelChoice withProperties(List<String> claims) {
-        return new ModelChoice(spec, settings, suggested, claims, network, classPath);
+    public ModelChoice withProperties(List<String> claimNames) {
+        return new ModelChoice(
+                modelName, boundSettings, fallbackSettings, claimNames, networkOverride, classPath);
     }
 
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
     public LoadedModel load() {
-        return load(loaded());
+        return load(compileModel());
     }
 
-    public LoadedModel load(Loaded loadedModel) {
+    public LoadedModel load(Loaded compiledModel) {
         var mergedSettings = new LinkedHashMap<String, String>();
-        loadedModel.variant().ifPresent(variant -> mergedSettings.putAll(variant.settings()));
-        for (var bound : loadedModel.model().bounds().bounds()) {
-            var value = suggested.get(bound.name());
-            if (value != null) {
-                mergedSettings.put(bound.name(), value);
+        compiledModel.variant().ifPresent(variant -> mergedSettings.putAll(variant.settings()));
+        for (var bound : compiledModel.model().bounds().bounds()) {
+            var fallbackValue = fallbackSettings.get(bound.name());
+            if (fallbackValue != null) {
+                mergedSettings.put(bound.name(), fallbackValue);
             }
         }
-        mergedSettings.putAll(settings);
+        mergedSettings.putAll(boundSettings);
         try {
             return new LoadedModel(
-                    spec,
-                    loadedModel,
-                    claiming(loadedModel.model()).within(mergedSettings, network));
+                    modelName,
+                    compiledModel,
+                    withSelectedClaims(compiledModel.model())
+                            .within(mergedSettings, networkOverride));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, loadedModel.sources());
+            throw CommandFailure.invalidModel(e, compiledModel.sources());
         }
     }
 
-    public Loaded loaded() {
+    public Loaded compileModel() {
         try {
-            return Loader.load(spec, classPath);
+            return Loader.load(modelName, classPath);
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, Loader.sources(spec));
+            throw CommandFailure.invalidModel(e, Loader.sources(modelName));
         }
     }
 
-    private Model claiming(Model model) {
-        return properties.isEmpty() ? model : model.claiming(properties);
+    private Model withSelectedClaims(Model model) {
+        return selectedClaims.isEmpty() ? model : model.claiming(selectedClaims);
     }
 }

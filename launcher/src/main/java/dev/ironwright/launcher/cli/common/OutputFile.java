@@ -16,37 +16,39 @@ import java.util.Map;
 /// An output file with overwrite protection. Without `--force`, it replaces only files that
 /// Ironwright wrote and that have not been edited since.
 ///
-/// @param option the option that named the file, for error messages
-public record OutputFile(Path path, String option, boolean force) {
+/// @param optionName the option that named the file, for error messages
+public record OutputFile(Path path, String optionName, boolean forceOverwrite) {
 
-    private static final String FORCE = "--force";
+    private static final String FORCE_OPTION = "--force";
     private static final long MAX_INSPECTED_BYTES = 1L << 29;
 
     public static OptionSpec forceOption() {
-        return Options.flag(
-                FORCE, "overwrites files that were edited or not written by Ironwright");
+        return OptionSpecs.flagOption(
+                FORCE_OPTION, "overwrites files that were edited or not written by Ironwright");
     }
 
     public static boolean isForced(ParsedOptions options) {
-        return options.has(FORCE);
+        return options.hasOption(FORCE_OPTION);
     }
 
     /// Validates the path early, so that a long search does not end with an unwritable file.
-    public static OutputFile of(String option, String name, ParsedOptions options) {
-        return of(option, name, "", options);
+    public static OutputFile of(String optionName, String fileName, ParsedOptions options) {
+        return of(optionName, fileName, "", options);
     }
 
     /// Validates the output file that an option names.
     ///
-    /// @param text the content to be written, if it is known
-    public static OutputFile of(String option, String name, String text, ParsedOptions options) {
-        var path = Path.of(name);
+    /// @param newContent the content to be written, if it is known
+    public static OutputFile of(
+            String optionName, String fileName, String newContent, ParsedOptions options) {
+        var path = Path.of(fileName);
         var folder = path.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(path)) {
-            throw OptionException.noSuchValue(option, name, "a file in a folder that exists");
+            throw OptionException.invalidValue(
+                    optionName, fileName, "a file in a folder that exists");
         }
-        var file = new OutputFile(path, option, isForced(options));
-        file.requireOverwritable(text);
+        var file = new OutputFile(path, optionName, isForced(options));
+        file.requireOverwritable(newContent);
         return file;
     }
 
@@ -57,39 +59,43 @@ public record OutputFile(Path path, String option, boolean force) {
 
     /// Returns a sibling with a suffixed name, such as `bug-Claim.itf.json` for
     /// `bug.itf.json`.
-    public OutputFile sibling(String name) {
-        var file = path.getFileName().toString();
-        int dot = file.indexOf('.', 1);
-        var stem = dot < 0 ? file : file.substring(0, dot);
-        var suffix = dot < 0 ? "" : file.substring(dot);
-        return new OutputFile(path.resolveSibling(stem + "-" + name + suffix), option, force);
+    public OutputFile sibling(String nameSuffix) {
+        var fileName = path.getFileName().toString();
+        int dotIndex = fileName.indexOf('.', 1);
+        var stem = dotIndex < 0 ? fileName : fileName.substring(0, dotIndex);
+        var extension = dotIndex < 0 ? "" : fileName.substring(dotIndex);
+        return new OutputFile(
+                path.resolveSibling(stem + "-" + nameSuffix + extension),
+                optionName,
+                forceOverwrite);
     }
 
     /// Writes a group of files with this file's protection, or none if one may not be replaced.
-    public void writeAll(Map<Path, byte[]> contents) throws IOException {
-        for (var each : contents.entrySet()) {
-            new OutputFile(each.getKey(), option, force)
-                    .requireOverwritable(new String(each.getValue(), StandardCharsets.UTF_8));
+    public void writeAll(Map<Path, byte[]> contentsByPath) throws IOException {
+        for (var fileEntry : contentsByPath.entrySet()) {
+            new OutputFile(fileEntry.getKey(), optionName, forceOverwrite)
+                    .requireOverwritable(new String(fileEntry.getValue(), StandardCharsets.UTF_8));
         }
-        for (var each : contents.entrySet()) {
-            new OutputFile(each.getKey(), option, force).write(each.getValue());
+        for (var fileEntry : contentsByPath.entrySet()) {
+            new OutputFile(fileEntry.getKey(), optionName, forceOverwrite)
+                    .write(fileEntry.getValue());
         }
     }
 
     /// Writes text that contains a [FileChecksum].
-    public void write(String text) throws IOException {
-        if (!force && !canOverwrite(text)) {
+    public void write(String newContent) throws IOException {
+        if (!forceOverwrite && !canOverwrite(newContent)) {
             throw new FileAlreadyExistsException(
                     path.toString(),
                     null,
                     "the file appeared or changed during the run; use --force to overwrite it");
         }
-        Files.writeString(path, text);
+        Files.writeString(path, newContent);
     }
 
     /// Writes a picture or another file that is not read as text.
     public void write(byte[] content) throws IOException {
-        if (!force && !canOverwrite(new String(content, StandardCharsets.UTF_8))) {
+        if (!forceOverwrite && !canOverwrite(new String(content, StandardCharsets.UTF_8))) {
             throw new FileAlreadyExistsException(
                     path.toString(),
                     null,
@@ -98,16 +104,16 @@ public record OutputFile(Path path, String option, boolean force) {
         Files.write(path, content);
     }
 
-    /// Throws a [Failure] if writing would overwrite a protected file and `--force` was not
+    /// Throws a [CommandFailure] if writing would overwrite a protected file and `--force` was not
     /// given.
     ///
-    /// @param text the content to write, or an empty string if it is not known yet
-    private void requireOverwritable(String text) {
-        if (!force && !canOverwrite(text)) {
-            throw Failure.refused(
+    /// @param newContent the content to write, or an empty string if it is not known yet
+    private void requireOverwritable(String newContent) {
+        if (!forceOverwrite && !canOverwrite(newContent)) {
+            throw CommandFailure.usageError(
                     ("%s would overwrite %s, which was edited or was not"
                                     + " written by Ironwright")
-                            .formatted(option, path),
+                            .formatted(optionName, path),
                     "Choose another file, or replace it with --force.");
         }
     }
@@ -115,7 +121,7 @@ public record OutputFile(Path path, String option, boolean force) {
     /// Returns true if overwriting the file loses no user data. That is the case if the file
     /// is missing, empty or a device, if it is unedited output of Ironwright, or if it already
     /// has the new content.
-    private boolean canOverwrite(String text) {
+    private boolean canOverwrite(String newContent) {
         try {
             if (!Files.isRegularFile(path) || Files.size(path) == 0) {
                 return true;
@@ -124,9 +130,9 @@ public record OutputFile(Path path, String option, boolean force) {
                 return false;
             }
             var existingText = TextFile.read(path);
-            return FileChecksum.isWhole(existingText)
+            return FileChecksum.hasValidChecksum(existingText)
                     || LegacyFileDetector.isUneditedOutput(existingText)
-                    || existingText.equals(FileChecksum.without(text));
+                    || existingText.equals(FileChecksum.removeChecksum(newContent));
         } catch (IOException _) {
             return false;
         }

@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.options.OptionValues;
+import dev.ironwright.invariants.options.OptionValueParser;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.Network;
 
@@ -26,129 +26,133 @@ public final class ParsedOptions {
         this.parseResult = parseResult;
     }
 
-    public Optional<String> parameter(int index) {
+    public Optional<String> positionalArgument(int index) {
         return parseResult.hasMatchedPositional(index)
                 ? Optional.of(parseResult.matchedPositionalValue(index, ""))
                 : Optional.empty();
     }
 
     /// Returns the given options with their values. A flag has an empty list.
-    public Map<String, List<String>> options() {
-        var options = new LinkedHashMap<String, List<String>>();
+    public Map<String, List<String>> valuesByOption() {
+        var valuesByOption = new LinkedHashMap<String, List<String>>();
         for (var option : parseResult.matchedOptionsSet()) {
-            options.put(
+            valuesByOption.put(
                     option.longestName(),
                     option.arity().max() == 0 ? List.of() : option.stringValues());
         }
-        return options;
+        return valuesByOption;
     }
 
     /// Returns the original arguments.
-    public List<String> words() {
+    public List<String> originalArguments() {
         return List.copyOf(parseResult.originalArgs());
     }
 
-    public boolean has(String option) {
+    public boolean hasOption(String option) {
         return parseResult.hasMatchedOption(option);
     }
 
-    public Optional<String> text(String option) {
+    public Optional<String> stringValue(String option) {
         return Optional.ofNullable(parseResult.matchedOptionValue(option, (String) null));
     }
 
     /// Returns all values of a repeatable option.
-    public List<String> all(String option) {
+    public List<String> allValues(String option) {
         return parseResult.matchedOptionValue(option, List.of());
     }
 
     /// Returns an option's value as a positive int.
-    public Optional<Integer> number(String option) {
-        return number(option, Integer.MAX_VALUE);
+    public Optional<Integer> positiveInt(String option) {
+        return positiveInt(option, Integer.MAX_VALUE);
     }
 
     /// Returns an option's value as an int from 1 to `max`.
-    public Optional<Integer> number(String option, int max) {
-        return text(option)
-                .map(text -> OptionValues.count(option, text, max))
+    public Optional<Integer> positiveInt(String option, int max) {
+        return stringValue(option)
+                .map(text -> OptionValueParser.parseCount(option, text, max))
                 .map(Math::toIntExact);
     }
 
     /// Returns an option's value as a positive long.
     public Optional<Long> positiveLong(String option) {
-        return text(option).map(text -> OptionValues.count(option, text, Long.MAX_VALUE));
+        return stringValue(option)
+                .map(text -> OptionValueParser.parseCount(option, text, Long.MAX_VALUE));
     }
 
     /// Returns an option's value as a long of any sign.
-    public Optional<Long> seed(String option) {
-        return text(option)
+    public Optional<Long> longValue(String option) {
+        return stringValue(option)
                 .map(text -> {
                     try {
                         return Long.parseLong(text);
                     } catch (NumberFormatException _) {
-                        throw OptionException.noSuchValue(option, text, "a whole number");
+                        throw OptionException.invalidValue(option, text, "a whole number");
                     }
                 });
     }
 
     /// Returns an option's value as a duration, such as `500ms`, `60s`, `5m` or `1h`.
-    public Optional<Duration> time(String option) {
-        return text(option).map(text -> OptionValues.time(option, text));
+    public Optional<Duration> durationValue(String option) {
+        return stringValue(option).map(text -> OptionValueParser.parseDuration(option, text));
     }
 
     /// Returns an option's value, which must be one of `allowedValues` and defaults to the first.
-    public String choice(String option, List<String> allowedValues) {
-        return OptionValues.choice(
-                option, text(option).orElse(allowedValues.getFirst()), allowedValues);
+    public String choiceValue(String option, List<String> allowedValues) {
+        return OptionValueParser.parseChoice(
+                option, stringValue(option).orElse(allowedValues.getFirst()), allowedValues);
     }
 
-    public SearchOptions search() {
+    public SearchOptions searchOptions() {
         return SearchOptions.of(
                 Maps.transformValues(
-                        options(), values -> values.isEmpty() ? "" : values.getLast()));
+                        valuesByOption(), values -> values.isEmpty() ? "" : values.getLast()));
     }
 
-    public Format format() {
+    public OutputFormat outputFormat() {
         var supportedFormats =
                 parseResult.commandSpec().findOption("--format").completionCandidates();
-        return Format.of(choice("--format", List.copyOf(Lists.newArrayList(supportedFormats))));
+        return OutputFormat.of(
+                choiceValue("--format", List.copyOf(Lists.newArrayList(supportedFormats))));
     }
 
     /// Returns the network that overrides the protocol's, if one was given.
-    public Optional<Network> network(String option) {
-        return text(option)
-                .map(label ->
+    public Optional<Network> networkOverride(String option) {
+        return stringValue(option)
+                .map(networkLabel ->
                         Arrays.stream(Network.values())
-                                .filter(kind -> kind.label().equals(label))
+                                .filter(network -> network.label().equals(networkLabel))
                                 .findFirst()
                                 .orElseThrow(() ->
-                                        OptionException.noSuchValue(
-                                                option, label, networkChoices())));
+                                        OptionException.invalidValue(
+                                                option, networkLabel, networkChoicesText())));
     }
 
-    private static String networkChoices() {
-        return "one of " + String.join(", ", networks());
+    private static String networkChoicesText() {
+        return "one of " + String.join(", ", networkLabels());
     }
 
-    static List<String> networks() {
+    static List<String> networkLabels() {
         return Arrays.stream(Network.values()).map(Network::label).toList();
     }
 
     /// Returns an option's `name=value` pairs. The last value of a repeated name wins.
-    public Map<String, String> settings(String option) {
+    public Map<String, String> nameValuePairs(String option) {
         var settings = new LinkedHashMap<String, String>();
-        for (var each : all(option)) {
-            var equals = each.indexOf('=');
-            if (equals < 1) {
-                throw OptionException.noSuchValue(
-                        option, each, "a name and a value, such as " + option + " hosts=3");
+        for (var assignment : allValues(option)) {
+            var equalsSignIndex = assignment.indexOf('=');
+            if (equalsSignIndex < 1) {
+                throw OptionException.invalidValue(
+                        option, assignment, "a name and a value, such as " + option + " hosts=3");
             }
-            settings.put(each.substring(0, equals).strip(), each.substring(equals + 1).strip());
+            settings.put(
+                    assignment.substring(0, equalsSignIndex).strip(),
+                    assignment.substring(equalsSignIndex + 1).strip());
         }
         return settings;
     }
 
     /// Returns all values of a repeatable parameter.
-    public List<String> parameters(int index) {
+    public List<String> positionalArguments(int index) {
         return parseResult.matchedPositionalValue(index, List.of());
     }
 }

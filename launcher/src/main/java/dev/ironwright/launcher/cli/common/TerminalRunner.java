@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
 
@@ -15,18 +15,22 @@ public final class TerminalRunner {
 
     private TerminalRunner() {}
 
-    public static LivenessReport of(ModelCheck check, Console console) {
-        var control = new Control();
-        return run(console, control, line -> check.run(control, new ProgressText(line)));
+    public static LivenessReport runCheck(ModelCheck modelCheck, Console console) {
+        var searchControl = new Control();
+        return run(
+                console,
+                searchControl,
+                progressLine -> modelCheck.run(searchControl, new ProgressText(progressLine)));
     }
 
-    public static <T> T run(Console console, Control control, Function<ProgressLine, T> operation) {
-        var line = new ProgressLine(console, System::nanoTime);
-        Interruption.onFirst(control::stop);
+    public static <T> T run(
+            Console console, Control searchControl, Function<ProgressLine, T> operation) {
+        var progressLine = new ProgressLine(console, System::nanoTime);
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
         try {
-            return operation.apply(line);
+            return operation.apply(progressLine);
         } finally {
-            line.done();
+            progressLine.erase();
         }
     }
 }

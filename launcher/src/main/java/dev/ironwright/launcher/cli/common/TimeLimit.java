@@ -19,42 +19,42 @@ public final class TimeLimit {
 
     private static final long POLL_MILLIS = 50;
 
-    private final long start = System.nanoTime();
-    private final Duration limit;
-    private final Control control;
+    private final long startNanos = System.nanoTime();
+    private final Duration maxDuration;
+    private final Control searchControl;
 
-    public TimeLimit(Duration limit, Control control) {
-        this.limit = limit;
-        this.control = control;
+    public TimeLimit(Duration maxDuration, Control searchControl) {
+        this.maxDuration = maxDuration;
+        this.searchControl = searchControl;
     }
 
     /// Creates a limit that cannot be cancelled. An interrupt during loading then ends the
     /// process.
-    public TimeLimit(Duration limit) {
-        this(limit, new Control());
+    public TimeLimit(Duration maxDuration) {
+        this(maxDuration, new Control());
     }
 
-    /// Loads a model, or throws a [Failure] if the time limit expires first.
-    public <T> T load(Supplier<T> work) {
-        return wait("loading", work).orElseThrow(() -> Failure.timedOut());
+    /// Loads a model, or throws a [CommandFailure] if the time limit expires first.
+    public <T> T loadWithinLimit(Supplier<T> work) {
+        return runWithinLimit("loading", work).orElseThrow(() -> CommandFailure.timedOut());
     }
 
     public Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - start);
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     /// Returns the remaining time, but at least a millisecond.
     public Duration timeLeft() {
-        var remaining = limit.minus(elapsed());
-        return remaining.toMillis() < 1 ? Duration.ofMillis(1) : remaining;
+        var remainingTime = maxDuration.minus(elapsed());
+        return remainingTime.toMillis() < 1 ? Duration.ofMillis(1) : remainingTime;
     }
 
     /// Runs uninterruptible work, such as compiling, on a daemon thread. On timeout or
     /// cancellation, abandons the thread and returns empty.
-    public <T> Optional<T> wait(String name, Supplier<T> work) {
+    public <T> Optional<T> runWithinLimit(String threadName, Supplier<T> work) {
         var task = new FutureTask<>(work::get);
-        Thread.ofPlatform().daemon().name(name).start(task);
-        while (!control.stopped() && elapsed().compareTo(limit) < 0) {
+        Thread.ofPlatform().daemon().name(threadName).start(task);
+        while (!searchControl.stopped() && elapsed().compareTo(maxDuration) < 0) {
             try {
                 return Optional.of(
                         Uninterruptibles.getUninterruptibly(

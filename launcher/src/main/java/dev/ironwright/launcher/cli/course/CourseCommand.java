@@ -2,14 +2,14 @@ package dev.ironwright.launcher.cli.course;
 
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.grading.CourseLab;
 import dev.ironwright.launcher.grading.Handout;
-import dev.ironwright.launcher.grading.Lab;
 import dev.ironwright.launcher.grading.LabArchive;
 import dev.ironwright.launcher.grading.LabException;
 
@@ -23,23 +23,23 @@ import java.util.List;
 /// The `course` command, which copies the included course or packages a lab for students.
 public final class CourseCommand implements Command {
 
-    private static final String PACK = "pack";
-    private static final String COPY = "copy";
-    private static final String TO = "--to";
-    private static final String PROGRAM = "--program";
+    private static final String PACK_SUBCOMMAND = "pack";
+    private static final String COPY_SUBCOMMAND = "copy";
+    private static final String OUTPUT_OPTION = "--to";
+    private static final String PROGRAM_OPTION = "--program";
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Copies the included course, or packages a lab for students.",
-                        Options.list(
-                                Options.value(
-                                        TO,
+                        OptionSpecs.listOf(
+                                OptionSpecs.valueOption(
+                                        OUTPUT_OPTION,
                                         "FILE.zip",
                                         "the output file (default: LAB.zip in the"
                                                 + " current folder)"),
-                                Options.value(
-                                        PROGRAM,
+                                OptionSpecs.valueOption(
+                                        PROGRAM_OPTION,
                                         "ARCHIVE",
                                         "bundles Ironwright for offline use: a .tar.gz"
                                                 + " or .zip",
@@ -52,7 +52,7 @@ public final class CourseCommand implements Command {
                                 "course pack course/lock --program"
                                         + " ironwright-0.1.0-linux-amd64.tar.gz"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "1",
                                 "copy|pack",
@@ -60,7 +60,7 @@ public final class CourseCommand implements Command {
                                 "pack: archives lab.md, the handout without its solutions,",
                                 "and the public levels"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "1",
                                 "FOLDER",
@@ -70,74 +70,86 @@ public final class CourseCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
-        var action = parsedOptions.parameter(0).orElseThrow();
-        return switch (action) {
-            case COPY -> copy(parsedOptions, console);
-            case PACK -> pack(parsedOptions, console);
+        var subcommand = parsedOptions.positionalArgument(0).orElseThrow();
+        return switch (subcommand) {
+            case COPY_SUBCOMMAND -> copyCourse(parsedOptions, console);
+            case PACK_SUBCOMMAND -> packLab(parsedOptions, console);
             default ->
-                    throw Failure.refused(
-                            "unknown course subcommand: " + action,
+                    throw CommandFailure.usageError(
+                            "unknown course subcommand: " + subcommand,
                             "Use ./ironwright course pack LAB, or course copy FOLDER.");
         };
     }
 
-    private static ExitCode copy(ParsedOptions parsedOptions, Console console) throws IOException {
-        if (parsedOptions.has(TO)
-                || parsedOptions.has(PROGRAM)
+    private static ExitCode copyCourse(ParsedOptions parsedOptions, Console console)
+            throws IOException {
+        if (parsedOptions.hasOption(OUTPUT_OPTION)
+                || parsedOptions.hasOption(PROGRAM_OPTION)
                 || OutputFile.isForced(parsedOptions)) {
-            throw Failure.refused("course copy takes no options", "Specify only the folder.");
+            throw CommandFailure.usageError(
+                    "course copy takes no options", "Specify only the folder.");
         }
-        var folder = Path.of(parsedOptions.parameter(1).orElseThrow());
+        var targetFolder = Path.of(parsedOptions.positionalArgument(1).orElseThrow());
         ShippedCourse.find()
                 .orElseThrow(() ->
-                        Failure.refused(
+                        CommandFailure.usageError(
                                 "this copy of Ironwright does not include the course",
                                 "Use a package or a checkout."))
-                .copyTo(folder);
-        console.print("Copied the course and the manual to " + folder + ".");
+                .copyTo(targetFolder);
+        console.print("Copied the course and the manual to " + targetFolder + ".");
         console.print("Start with course/README.md, and run the lessons' commands in that folder.");
         return ExitCode.OK;
     }
 
-    private static ExitCode pack(ParsedOptions parsedOptions, Console console) throws IOException {
+    private static ExitCode packLab(ParsedOptions parsedOptions, Console console)
+            throws IOException {
         try {
-            var lab = Lab.read(ShippedCourse.lab(parsedOptions.parameter(1).orElseThrow()));
-            var name = String.valueOf(lab.folder().normalize().getFileName());
-            var file = file(parsedOptions, name);
-            var program = parsedOptions.text(PROGRAM).map(CourseCommand::archive);
+            var lab =
+                    CourseLab.read(
+                            ShippedCourse.findLabFolder(
+                                    parsedOptions.positionalArgument(1).orElseThrow()));
+            var labName = String.valueOf(lab.folder().normalize().getFileName());
+            var zipFile = outputZipFile(parsedOptions, labName);
+            var programArchive =
+                    parsedOptions
+                            .stringValue(PROGRAM_OPTION)
+                            .map(CourseCommand::requireProgramArchive);
             var handout = Handout.of(lab);
-            new LabArchive(name, handout, program).write(file);
-            console.print("Wrote %s, which contains:".formatted(file));
-            handout.files().keySet().forEach(each -> console.print("  " + name + "/" + each));
-            program.ifPresent(
-                    _ -> console.print("  %s/ironwright, for offline use".formatted(name)));
-            handout.notes().forEach(console::print);
+            new LabArchive(labName, handout, programArchive).write(zipFile);
+            console.print("Wrote %s, which contains:".formatted(zipFile));
+            handout.contentsByPath()
+                    .keySet()
+                    .forEach(fileName -> console.print("  " + labName + "/" + fileName));
+            programArchive.ifPresent(
+                    _ -> console.print("  %s/ironwright, for offline use".formatted(labName)));
+            handout.instructorNotes().forEach(console::print);
             return ExitCode.OK;
         } catch (LabException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Path file(ParsedOptions parsedOptions, String name) {
-        var file = Path.of(parsedOptions.text(TO).orElse(name + ".zip"));
-        var folder = file.toAbsolutePath().getParent();
-        if (!file.toString().endsWith(".zip") || folder == null || !Files.isDirectory(folder)) {
-            throw OptionException.noSuchValue(
-                    TO, file.toString(), "a .zip file in a folder that exists");
+    private static Path outputZipFile(ParsedOptions parsedOptions, String labName) {
+        var zipFile = Path.of(parsedOptions.stringValue(OUTPUT_OPTION).orElse(labName + ".zip"));
+        var folder = zipFile.toAbsolutePath().getParent();
+        if (!zipFile.toString().endsWith(".zip") || folder == null || !Files.isDirectory(folder)) {
+            throw OptionException.invalidValue(
+                    OUTPUT_OPTION, zipFile.toString(), "a .zip file in a folder that exists");
         }
-        if (Files.exists(file) && !OutputFile.isForced(parsedOptions)) {
-            throw Failure.refused(
-                    "the output file for %s already exists: %s".formatted(TO, file),
+        if (Files.exists(zipFile) && !OutputFile.isForced(parsedOptions)) {
+            throw CommandFailure.usageError(
+                    "the output file for %s already exists: %s".formatted(OUTPUT_OPTION, zipFile),
                     "Choose another file, or replace it with --force.");
         }
-        return file;
+        return zipFile;
     }
 
-    private static Path archive(String name) {
-        var file = Path.of(name);
-        if (!Files.isRegularFile(file) || !name.endsWith(".zip") && !name.endsWith(".tar.gz")) {
-            throw OptionException.noSuchValue(
-                    PROGRAM, name, "a .tar.gz or .zip built by ./ironwright package");
+    private static Path requireProgramArchive(String fileName) {
+        var file = Path.of(fileName);
+        if (!Files.isRegularFile(file)
+                || !fileName.endsWith(".zip") && !fileName.endsWith(".tar.gz")) {
+            throw OptionException.invalidValue(
+                    PROGRAM_OPTION, fileName, "a .tar.gz or .zip built by ./ironwright package");
         }
         return file;
     }

@@ -1,22 +1,22 @@
 package dev.ironwright.launcher.cli.course;
 
-import dev.ironwright.invariants.options.OptionValues;
+import dev.ironwright.invariants.options.OptionValueParser;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
-import dev.ironwright.launcher.grading.Batch;
-import dev.ironwright.launcher.grading.ClassExport;
+import dev.ironwright.launcher.console.InterruptHandler;
+import dev.ironwright.launcher.grading.BatchGrader;
+import dev.ironwright.launcher.grading.ClassSubmissions;
+import dev.ironwright.launcher.grading.CourseLab;
 import dev.ironwright.launcher.grading.GradeJson;
 import dev.ironwright.launcher.grading.GradeTable;
 import dev.ironwright.launcher.grading.GradeText;
 import dev.ironwright.launcher.grading.Grader;
-import dev.ironwright.launcher.grading.Lab;
 import dev.ironwright.launcher.grading.LabException;
 import dev.ironwright.launcher.grading.PublicLab;
 import dev.ironwright.launcher.grading.Sandbox;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /// The `grade` command, which grades student submissions for a course exercise.
 public final class GradeCommand implements Command {
 
-    private static final String ALL = "--all";
+    private static final String ALL_OPTION = "--all";
     private static final String NO_SANDBOX_WARNING =
             "Submissions will run with your permissions and no sandbox, because"
                     + " bubblewrap (bwrap) is missing or does not work. Install it to isolate"
@@ -43,24 +43,26 @@ public final class GradeCommand implements Command {
     private static final Duration DEFAULT_TIME_LIMIT = Duration.ofMinutes(2);
 
     @Override
-    public CommandSpec spec() {
+    public CommandSpec commandSpec() {
         var gradingOptions =
-                Options.list(
-                        Options.value(
-                                ALL,
+                OptionSpecs.listOf(
+                        OptionSpecs.valueOption(
+                                ALL_OPTION,
                                 "FOLDER",
                                 "grades every submission in a folder or zip archive,",
                                 "such as a Canvas or Moodle export"),
-                        Options.value(
+                        OptionSpecs.valueOption(
                                 "--max-time",
                                 "TIME",
                                 "time limit per submission, such as 60s (default: 2m)"),
-                        Options.value(
+                        OptionSpecs.valueOption(
                                 "--memory", "SIZE", "memory limit per submission (default: 1g)"),
-                        Options.format());
-        return Options.spec(
+                        OptionSpecs.formatOption());
+        return OptionSpecs.commandSpec(
                         "Grades student submissions for a lab.",
-                        Stream.concat(gradingOptions.stream(), GradeFiles.options().stream())
+                        Stream.concat(
+                                        gradingOptions.stream(),
+                                        GradeOutputFiles.optionSpecs().stream())
                                 .toList(),
                         List.of(
                                 "grade course/lock course/lock/handout",
@@ -68,14 +70,14 @@ public final class GradeCommand implements Command {
                                 "grade course/lock --all submissions --csv points.csv",
                                 "grade course/lock --all submissions.zip --csv points.csv"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "1",
                                 "LAB",
                                 "a folder with lab.json, an unpacked student archive, or a",
                                 "lab of the included course, such as course/lock"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "0..1",
                                 "SUBMISSION",
@@ -85,97 +87,102 @@ public final class GradeCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
-        if (parsedOptions.parameter(1).isPresent() == parsedOptions.has(ALL)) {
-            throw Failure.refused(
+        if (parsedOptions.positionalArgument(1).isPresent()
+                == parsedOptions.hasOption(ALL_OPTION)) {
+            throw CommandFailure.usageError(
                     "grade requires either one submission or --all, but not both",
                     "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
         }
         try {
-            var lab = Lab.read(ShippedCourse.lab(parsedOptions.parameter(0).orElseThrow()));
-            return parsedOptions.has(ALL)
-                    ? gradeAll(lab, parsedOptions, console)
-                    : gradeOne(lab, parsedOptions, console);
+            var lab =
+                    CourseLab.read(
+                            ShippedCourse.findLabFolder(
+                                    parsedOptions.positionalArgument(0).orElseThrow()));
+            return parsedOptions.hasOption(ALL_OPTION)
+                    ? gradeAllSubmissions(lab, parsedOptions, console)
+                    : gradeSubmission(lab, parsedOptions, console);
         } catch (LabException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode gradeOne(Lab lab, ParsedOptions parsedOptions, Console console)
-            throws IOException {
-        var path = requireExisting(parsedOptions.parameter(1).orElseThrow());
-        var files = GradeFiles.of(parsedOptions, List.of());
+    private static ExitCode gradeSubmission(
+            CourseLab lab, ParsedOptions parsedOptions, Console console) throws IOException {
+        var path = requireExisting(parsedOptions.positionalArgument(1).orElseThrow());
+        var outputFiles = GradeOutputFiles.of(parsedOptions, List.of());
         var grader =
-                grader(lab, parsedOptions, Runtime.getRuntime().availableProcessors(), console);
+                createGrader(
+                        lab, parsedOptions, Runtime.getRuntime().availableProcessors(), console);
         var grade = grader.grade(Submission.read(path, lab));
         if (grader.isStopped()) {
-            throw Failure.interrupted();
+            throw CommandFailure.interrupted();
         }
-        if (parsedOptions.format() == Format.JSON) {
-            console.print(Json.write(GradeJson.of(grade)));
+        if (parsedOptions.outputFormat() == OutputFormat.JSON) {
+            console.print(Json.serialize(GradeJson.of(grade)));
         } else {
-            console.print(new GradeText(grade, console.style()).lines());
+            console.print(new GradeText(grade, console.outStyle()).lines());
         }
-        files.write(new GradeTable(lab, List.of(grade)));
+        outputFiles.write(new GradeTable(lab, List.of(grade)));
         return ExitCode.OK;
     }
 
-    private static ExitCode gradeAll(Lab lab, ParsedOptions parsedOptions, Console console)
-            throws IOException {
-        var folder = requireExisting(parsedOptions.text(ALL).orElseThrow());
-        var export = read(folder, lab);
-        var submissions = export.submissions();
+    private static ExitCode gradeAllSubmissions(
+            CourseLab lab, ParsedOptions parsedOptions, Console console) throws IOException {
+        var folder = requireExisting(parsedOptions.stringValue(ALL_OPTION).orElseThrow());
+        var classExport = readClassExport(folder, lab);
+        var submissions = classExport.submissions();
         if (submissions.isEmpty()) {
-            console.printErr(export.unassignedLines());
-            throw Failure.refused(
+            console.printErr(classExport.unassignedLines());
+            throw CommandFailure.usageError(
                     "no submissions found; add a folder or file for each student to " + folder);
         }
-        var files = GradeFiles.of(parsedOptions, submissions);
-        int processors = Runtime.getRuntime().availableProcessors();
-        int parallelism = Math.min(processors, submissions.size());
-        var grader = grader(lab, parsedOptions, processors / parallelism, console);
-        var isText = parsedOptions.format() == Format.TEXT;
+        var outputFiles = GradeOutputFiles.of(parsedOptions, submissions);
+        int processorCount = Runtime.getRuntime().availableProcessors();
+        int parallelism = Math.min(processorCount, submissions.size());
+        var grader = createGrader(lab, parsedOptions, processorCount / parallelism, console);
+        var isTextFormat = parsedOptions.outputFormat() == OutputFormat.TEXT;
         var grades =
-                new Batch(grader, parallelism)
-                        .grade(
+                new BatchGrader(grader, parallelism)
+                        .gradeAll(
                                 submissions,
                                 grade -> {
-                                    if (isText) {
-                                        console.print(GradeTable.lines(grade));
+                                    if (isTextFormat) {
+                                        console.print(GradeTable.scoreLineWithNotes(grade));
                                     }
                                 });
         if (grader.isStopped()) {
-            throw Failure.interrupted();
+            throw CommandFailure.interrupted();
         }
-        var table = new GradeTable(lab, grades);
-        if (isText) {
+        var gradeTable = new GradeTable(lab, grades);
+        if (isTextFormat) {
             console.print("");
-            if (!export.unassigned().isEmpty()) {
+            if (!classExport.unassignedFiles().isEmpty()) {
                 console.print("Files that belong to no submission:");
-                export.unassignedLines().forEach(line -> console.print("  " + line));
+                classExport.unassignedLines().forEach(line -> console.print("  " + line));
                 console.print("");
             }
-            console.print(table.summary(export.unassigned()));
+            console.print(gradeTable.summaryLines(classExport.unassignedFiles()));
         } else {
-            console.print(Json.write(GradeJson.of(lab, grades, export.unassigned())));
+            console.print(Json.serialize(GradeJson.of(lab, grades, classExport.unassignedFiles())));
         }
-        files.write(table);
+        outputFiles.write(gradeTable);
         return ExitCode.OK;
     }
 
-    private static ClassExport read(Path path, Lab lab) {
+    private static ClassSubmissions readClassExport(Path path, CourseLab lab) {
         try {
-            return ClassExport.read(path, lab);
+            return ClassSubmissions.read(path, lab);
         } catch (IOException e) {
-            throw Failure.refused(
+            throw CommandFailure.usageError(
                     "cannot read %s: %s".formatted(path, e.getMessage()),
                     "--all requires a folder or zip archive of submissions.");
         }
     }
 
-    private static Path requireExisting(String name) {
-        var path = Path.of(name);
+    private static Path requireExisting(String pathName) {
+        var path = Path.of(pathName);
         if (!Files.exists(path)) {
-            throw Failure.refused("no such file or folder: " + name);
+            throw CommandFailure.usageError("no such file or folder: " + pathName);
         }
         return path;
     }
@@ -183,22 +190,27 @@ public final class GradeCommand implements Command {
     /// Creates a grader with the limits from the command line, and warns if no sandbox is
     /// available.
     ///
-    /// @param workers the number of search threads for each submission
-    private static Grader grader(
-            Lab lab, ParsedOptions parsedOptions, int workers, Console console) {
-        var memory =
+    /// @param workerCount the number of search threads for each submission
+    private static Grader createGrader(
+            CourseLab lab, ParsedOptions parsedOptions, int workerCount, Console console) {
+        var memoryLimitBytes =
                 parsedOptions
-                        .text("--memory")
-                        .map(text -> OptionValues.memory("--memory", text))
+                        .stringValue("--memory")
+                        .map(text -> OptionValueParser.parseMemoryBytes("--memory", text))
                         .orElse(1L << 30);
-        var time = parsedOptions.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
+        var timeLimit = parsedOptions.durationValue("--max-time").orElse(DEFAULT_TIME_LIMIT);
         var sandbox = Sandbox.find();
         // Students who grade their own work need no protection from it.
-        if (!sandbox.isAvailable() && (parsedOptions.has(ALL) || !PublicLab.isPublic(lab))) {
-            console.printErr(LineWrapper.fold(NO_SANDBOX_WARNING, "  "));
+        if (!sandbox.isAvailable()
+                && (parsedOptions.hasOption(ALL_OPTION) || !PublicLab.isPublic(lab))) {
+            console.printErr(LineWrapper.wrap(NO_SANDBOX_WARNING, "  "));
         }
-        var grader = new Grader(lab, new Grader.Limits(time, memory, workers), sandbox);
-        Interruption.onFirst(grader::stop);
+        var grader =
+                new Grader(
+                        lab,
+                        new Grader.ResourceLimits(timeLimit, memoryLimitBytes, workerCount),
+                        sandbox);
+        InterruptHandler.onFirstInterrupt(grader::stop);
         return grader;
     }
 }

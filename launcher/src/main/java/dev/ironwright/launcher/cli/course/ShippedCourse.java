@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.cli.course;
 
 import dev.ironwright.launcher.build.Documentation;
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.protocols.internal.Installation;
 
 import java.io.IOException;
@@ -12,48 +12,48 @@ import java.util.Optional;
 
 /// The course that comes with Ironwright.
 ///
-/// @param home the root of the package or checkout
-record ShippedCourse(Path home) {
+/// @param installationRoot the root of the package or checkout
+record ShippedCourse(Path installationRoot) {
 
     static Optional<ShippedCourse> find() {
-        return Installation.current().map(Installation::home).map(ShippedCourse::new);
+        return Installation.current().map(Installation::homeFolder).map(ShippedCourse::new);
     }
 
     /// Resolves the lab named on the command line.
-    static Path lab(String name) {
-        var path = Path.of(name);
-        return find().map(courseFolder -> courseFolder.resolve(path)).orElse(path);
+    static Path findLabFolder(String labName) {
+        var path = Path.of(labName);
+        return find().map(course -> course.resolveLab(path)).orElse(path);
     }
 
     /// Returns the shipped lab for a path such as `course/lock`, unless the working directory has a
     /// course of its own: a misspelt lab of that course must not be graded with our rules.
-    Path resolve(Path lab) {
+    Path resolveLab(Path labPath) {
         var courseFolder = Path.of("course");
-        return lab.normalize().startsWith(courseFolder)
+        return labPath.normalize().startsWith(courseFolder)
                         && !Files.exists(courseFolder, LinkOption.NOFOLLOW_LINKS)
-                        && Files.isDirectory(home.resolve(lab))
-                ? home.resolve(lab)
-                : lab;
+                        && Files.isDirectory(installationRoot.resolve(labPath))
+                ? installationRoot.resolve(labPath)
+                : labPath;
     }
 
     /// Copies the course and the manual into a folder, unless that would replace a file.
     void copyTo(Path folder) throws IOException {
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw Failure.refused("not a folder: " + folder, "Choose another name.");
+            throw CommandFailure.usageError("not a folder: " + folder, "Choose another name.");
         }
-        var files = Documentation.files(home);
+        var files = Documentation.documentationFiles(installationRoot);
         for (var file : files) {
             if (Files.exists(folder.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
-                throw Failure.refused(
+                throw CommandFailure.usageError(
                         "the file already exists: " + folder.resolve(file),
                         "Choose another folder. Nothing was written.");
             }
         }
         for (var file : files) {
-            var copy = folder.resolve(file);
-            Files.createDirectories(copy.getParent());
+            var targetFile = folder.resolve(file);
+            Files.createDirectories(targetFile.getParent());
             // Files.copy would keep the permissions of a read-only installation.
-            Files.write(copy, Files.readAllBytes(home.resolve(file)));
+            Files.write(targetFile, Files.readAllBytes(installationRoot.resolve(file)));
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.runtime.BadConfigurationException;
@@ -21,24 +21,25 @@ import java.util.List;
 public final class ClusterCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
+    public CommandSpec commandSpec() {
         var options = new ArrayList<OptionSpec>();
         for (var option : ClusterCommands.OPTIONS) {
             options.add(
                     option.name().equals("--format")
-                            ? Options.format()
-                            : Options.value(
+                            ? OptionSpecs.formatOption()
+                            : OptionSpecs.valueOption(
                                     option.name(), option.arguments(), option.description()));
         }
-        options.add(Options.value("--app", "FILE", "the state machine that the servers run"));
-        var commands =
+        options.add(
+                OptionSpecs.valueOption("--app", "FILE", "the state machine that the servers run"));
+        var commandDescriptions =
                 ClusterCommands.COMMANDS.stream()
                         .map(it ->
                                 (it.name() + " " + it.arguments()).strip()
                                         + ": "
                                         + it.description())
                         .toArray(String[]::new);
-        return Options.spec(
+        return OptionSpecs.commandSpec(
                         "Operates a running cluster: requests, status, benchmarks, backups and"
                                 + " members.",
                         options,
@@ -47,8 +48,9 @@ public final class ClusterCommand implements Command {
                                 "cluster raft-service request put x 1",
                                 "cluster iron-kv backup monday.backup",
                                 "cluster iron-rsl replace replica2"))
-                .addPositional(Options.model())
-                .addPositional(Options.parameter(1, "1", "COMMAND", commands))
+                .addPositional(OptionSpecs.modelParameter())
+                .addPositional(
+                        OptionSpecs.positionalParameter(1, "1", "COMMAND", commandDescriptions))
                 .addPositional(
                         PositionalParamSpec.builder()
                                 .index("2..*")
@@ -65,21 +67,23 @@ public final class ClusterCommand implements Command {
         var arguments = new ArrayList<String>();
         for (var option : ClusterCommands.OPTIONS) {
             parsedOptions
-                    .text(option.name())
+                    .stringValue(option.name())
                     .ifPresent(value -> arguments.add(option.name() + "=" + value));
         }
-        arguments.addAll(List.of("--", parsedOptions.parameter(1).orElseThrow()));
-        arguments.addAll(parsedOptions.parameters(2));
-        var code =
-                RunCommand.servers(RunCommand.model(parsedOptions), parsedOptions, console).code();
+        arguments.addAll(List.of("--", parsedOptions.positionalArgument(1).orElseThrow()));
+        arguments.addAll(parsedOptions.positionalArguments(2));
+        var hostCode =
+                RunCommand.compileServers(
+                                RunCommand.loadModel(parsedOptions), parsedOptions, console)
+                        .code();
         try {
-            return ClusterCommands.run(code, arguments, console.out())
+            return ClusterCommands.run(hostCode, arguments, console.out())
                     ? ExitCode.OK
                     : ExitCode.SYSTEM;
         } catch (BadConfigurationException | IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw Failure.system(Failure.message(e), e);
+            throw CommandFailure.systemError(CommandFailure.messageOf(e), e);
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
         }

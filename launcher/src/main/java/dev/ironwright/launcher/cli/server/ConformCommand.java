@@ -2,26 +2,26 @@ package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.conform.ConformanceResult;
-import dev.ironwright.invariants.conform.Logs;
 import dev.ironwright.invariants.conform.RecentSteps;
+import dev.ironwright.invariants.conform.StepLogs;
 import dev.ironwright.invariants.conform.UnreadableLogException;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
-import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ConformanceJson;
 import dev.ironwright.launcher.json.Json;
@@ -43,228 +43,265 @@ import java.util.Optional;
 public final class ConformCommand implements Command {
 
     /// The number of final steps to print. `--trace` saves the others too.
-    private static final int PRINTED_STEPS = 5;
+    private static final int MAX_PRINTED_STEPS = 5;
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Validates the logs of running hosts against their model, and"
                                 + " checks its claims.",
-                        Options.list(
-                                Options.set(),
-                                Options.network(),
-                                Options.value(
+                        OptionSpecs.listOf(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
                                         "--app",
                                         "FILE",
                                         "the Java file of the custom state machine"
                                                 + " that the hosts ran"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--trace",
                                         "FILE.itf.json",
                                         "writes the trace that leads to the mismatch"
                                                 + " or violation"),
                                 OutputFile.forceOption(),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "conform steps",
                                 "conform steps MyProtocol.java --trace wrong.itf.json"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0, "1", "DIR", "the folder that contains each host's log"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "0..1",
-                                Options.MODEL,
+                                OptionSpecs.MODEL_LABEL,
                                 "the model (default: the one named in the logs)"));
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        var folder = Path.of(options.parameter(0).orElseThrow());
-        var file = TraceFile.of(options);
-        file.rejectStdoutConflict(options.format());
-        if (!Files.isDirectory(folder)) {
-            throw Failure.refused(
-                    "no such folder: " + folder,
+        var logFolder = Path.of(options.positionalArgument(0).orElseThrow());
+        var traceFile = TraceDestination.of(options);
+        traceFile.rejectStdoutConflict(options.outputFormat());
+        if (!Files.isDirectory(logFolder)) {
+            throw CommandFailure.usageError(
+                    "no such folder: " + logFolder,
                     "Specify the folder given by `log = FOLDER` in the hosts'" + " configuration.");
         }
-        try (var logs = new Logs(folder, StepLog.ENDING)) {
-            return validate(logs, folder, options, file, console);
+        try (var logs = new StepLogs(logFolder, StepLog.ENDING)) {
+            return validateLogs(logs, logFolder, options, traceFile, console);
         } catch (UnreadableLogException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode validate(
-            Logs logs, Path folder, ParsedOptions options, TraceFile file, Console console)
+    private static ExitCode validateLogs(
+            StepLogs logs,
+            Path logFolder,
+            ParsedOptions options,
+            TraceDestination traceFile,
+            Console console)
             throws IOException {
-        var fullModel = load(logs, options, console);
-        var claims = logs.checkableClaims(fullModel.instance());
-        var checkedModel = fullModel.claiming(claims, options.network("--network"));
-        var result = logs.follow(checkedModel.instance());
-        var recentSteps = recentSteps(result);
-        var instance = recentSteps.map(RecentSteps::instance).orElse(checkedModel.instance());
-        var loadedModel = new LoadedModel(checkedModel.spec(), checkedModel.loaded(), instance);
+        var fullModel = loadModel(logs, options, console);
+        var checkableClaims = logs.checkableClaimNames(fullModel.instance());
+        var checkedModel =
+                fullModel.withClaims(checkableClaims, options.networkOverride("--network"));
+        var conformanceResult = logs.replayToEnd(checkedModel.instance());
+        var recentSteps = recentSteps(conformanceResult);
+        var instance =
+                recentSteps.map(RecentSteps::instanceWithClients).orElse(checkedModel.instance());
+        var loadedModel =
+                new LoadedModel(checkedModel.modelName(), checkedModel.compiledModel(), instance);
         var trace =
                 recentSteps
                         .map(RecentSteps::trace)
-                        .map(it -> loadedModel.trace(it, label(result), violatedProperty(result)));
-        if (options.format() == Format.JSON) {
+                        .map(it ->
+                                loadedModel.toItfTrace(
+                                        it,
+                                        resultLabel(conformanceResult),
+                                        violatedProperty(conformanceResult)));
+        if (options.outputFormat() == OutputFormat.JSON) {
             var json =
                     ConformanceJson.of(
-                            loadedModel.spec(),
+                            loadedModel.modelName(),
                             loadedModel.instance(),
-                            label(result),
-                            result,
+                            resultLabel(conformanceResult),
+                            conformanceResult,
                             trace);
-            console.print(Json.write(json));
+            console.print(Json.serialize(json));
         } else {
-            console.print(lines(result, loadedModel, claims.size(), folder, console));
+            console.print(
+                    resultLines(
+                            conformanceResult,
+                            loadedModel,
+                            checkableClaims.size(),
+                            logFolder,
+                            console));
         }
-        var writtenTrace = file.write(trace, console);
-        writtenTrace.note().ifPresent(console::printErr);
-        return writtenTrace.exit() == ExitCode.OK ? exitCode(result) : writtenTrace.exit();
+        var writtenTrace = traceFile.write(trace, console);
+        writtenTrace.userMessage().ifPresent(console::printErr);
+        return writtenTrace.exitCode() == ExitCode.OK
+                ? exitCode(conformanceResult)
+                : writtenTrace.exitCode();
     }
 
-    private static LoadedModel load(Logs logs, ParsedOptions options, Console console)
+    private static LoadedModel loadModel(StepLogs logs, ParsedOptions options, Console console)
             throws IOException {
-        var choice =
+        var modelChoice =
                 new ModelChoice(
-                        options.parameter(1).orElseGet(logs::protocol),
-                        options.settings("--set"),
-                        logs.settings(),
+                        options.positionalArgument(1).orElseGet(logs::protocolName),
+                        options.nameValuePairs("--set"),
+                        logs.boundSettings(),
                         List.of(),
-                        options.network("--network"),
-                        ClassPathOption.of(options));
-        var loaded = choice.loaded();
-        if (options.has("--app")) {
-            var cache = GeneratedServers.cache(console.processEnvironment().environment());
-            var source = Path.of(options.text("--app").orElseThrow());
-            loaded = GeneratedServers.cached(loaded, cache).extend(loaded, source, cache);
+                        options.networkOverride("--network"),
+                        ClassPathOption.parseEntries(options));
+        var compiledModel = modelChoice.compileModel();
+        if (options.hasOption("--app")) {
+            var cacheFolder =
+                    GeneratedServers.cache(console.processEnvironment().environmentVariables());
+            var appSourceFile = Path.of(options.stringValue("--app").orElseThrow());
+            compiledModel =
+                    GeneratedServers.cached(compiledModel, cacheFolder)
+                            .extend(compiledModel, appSourceFile, cacheFolder);
         }
-        var loadedModel = choice.load(loaded);
-        var settings = new LinkedHashMap<>(choice.suggested());
-        settings.putAll(choice.settings());
-        var counts = logs.counts(loadedModel.loaded().model(), settings);
-        if (counts.isEmpty()) {
+        var loadedModel = modelChoice.load(compiledModel);
+        var boundSettings = new LinkedHashMap<>(modelChoice.fallbackSettings());
+        boundSettings.putAll(modelChoice.boundSettings());
+        var hostCountSettings =
+                logs.inferHostCountBounds(loadedModel.compiledModel().model(), boundSettings);
+        if (hostCountSettings.isEmpty()) {
             return loadedModel;
         }
-        settings.putAll(counts);
+        boundSettings.putAll(hostCountSettings);
         return new ModelChoice(
-                        choice.spec(),
-                        settings,
+                        modelChoice.modelName(),
+                        boundSettings,
                         Map.of(),
                         List.of(),
-                        choice.network(),
-                        choice.classPath())
-                .load(loaded);
+                        modelChoice.networkOverride(),
+                        modelChoice.classPath())
+                .load(compiledModel);
     }
 
-    private static ExitCode exitCode(ConformanceResult result) {
-        return switch (result) {
-            case ConformanceResult.Agrees _ -> ExitCode.OK;
-            case ConformanceResult.Differs _ -> ExitCode.DIFFERS;
-            case ConformanceResult.Violated _ -> ExitCode.VIOLATED;
+    private static ExitCode exitCode(ConformanceResult conformanceResult) {
+        return switch (conformanceResult) {
+            case ConformanceResult.Conforms _ -> ExitCode.OK;
+            case ConformanceResult.StepMismatch _ -> ExitCode.DIFFERS;
+            case ConformanceResult.ClaimViolated _ -> ExitCode.VIOLATED;
         };
     }
 
-    private static String label(ConformanceResult result) {
-        return switch (result) {
-            case ConformanceResult.Agrees _ -> "agrees";
-            case ConformanceResult.Differs _ -> "differs";
-            case ConformanceResult.Violated _ -> "violated";
+    private static String resultLabel(ConformanceResult conformanceResult) {
+        return switch (conformanceResult) {
+            case ConformanceResult.Conforms _ -> "agrees";
+            case ConformanceResult.StepMismatch _ -> "differs";
+            case ConformanceResult.ClaimViolated _ -> "violated";
         };
     }
 
-    private static Optional<String> violatedProperty(ConformanceResult result) {
-        return result instanceof ConformanceResult.Violated violated
-                ? Optional.of(violated.violation().property())
+    private static Optional<String> violatedProperty(ConformanceResult conformanceResult) {
+        return conformanceResult instanceof ConformanceResult.ClaimViolated violation
+                ? Optional.of(violation.violation().property())
                 : Optional.empty();
     }
 
-    private static Optional<RecentSteps> recentSteps(ConformanceResult result) {
-        return switch (result) {
-            case ConformanceResult.Agrees _ -> Optional.empty();
-            case ConformanceResult.Differs differs -> Optional.of(differs.way());
-            case ConformanceResult.Violated violated -> Optional.of(violated.way());
+    private static Optional<RecentSteps> recentSteps(ConformanceResult conformanceResult) {
+        return switch (conformanceResult) {
+            case ConformanceResult.Conforms _ -> Optional.empty();
+            case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
+            case ConformanceResult.ClaimViolated violation -> Optional.of(violation.recentSteps());
         };
     }
 
-    private static List<String> lines(
-            ConformanceResult result,
+    private static List<String> resultLines(
+            ConformanceResult conformanceResult,
             LoadedModel loadedModel,
-            int claims,
-            Path folder,
+            int claimCount,
+            Path logFolder,
             Console console) {
         var lines = new ArrayList<String>();
-        var style = console.style();
-        recentSteps(result)
+        var style = console.outStyle();
+        recentSteps(conformanceResult)
                 .map(RecentSteps::trace)
                 .ifPresent(trace -> {
-                    lines.addAll(lastSteps(trace, loadedModel, new TraceText(style)));
+                    lines.addAll(lastStepLines(trace, loadedModel, new TraceText(style)));
                     lines.add("");
                 });
-        var extent = result.extent();
+        var replayStatistics = conformanceResult.coverage();
         lines.addAll(
-                LineWrapper.fold(
+                LineWrapper.wrap(
                         "%s of %s replayed; %s checked in %s."
                                 .formatted(
-                                        Words.count(extent.steps(), "step"),
-                                        Words.count(extent.hosts(), "host"),
-                                        Words.count(claims, "claim"),
-                                        Words.count(extent.asked(), "state")),
+                                        TextFormat.formatCount(
+                                                replayStatistics.acceptedStepCount(), "step"),
+                                        TextFormat.formatCount(
+                                                replayStatistics.hostCount(), "host"),
+                                        TextFormat.formatCount(claimCount, "claim"),
+                                        TextFormat.formatCount(
+                                                replayStatistics.checkedStateCount(), "state")),
                         "  "));
-        if (!extent.slow().isEmpty()) {
+        if (!replayStatistics.timedOutClaimNames().isEmpty()) {
             lines.addAll(
-                    LineWrapper.fold(
+                    LineWrapper.wrap(
                             "Claims skipped in the last states, because they are too"
                                     + " slow with this many packets: "
-                                    + String.join(", ", extent.slow()),
+                                    + String.join(", ", replayStatistics.timedOutClaimNames()),
                             "  "));
         }
         var verdictLine =
-                switch (result) {
-                    case ConformanceResult.Agrees _ ->
-                            style.good("Agrees: ")
-                                    + loadedModel.spec()
+                switch (conformanceResult) {
+                    case ConformanceResult.Conforms _ ->
+                            style.styleSuccess("Agrees: ")
+                                    + loadedModel.modelName()
                                     + " allows every logged step.";
-                    case ConformanceResult.Differs(var _, var location, var mismatch, var _) ->
-                            style.bad("Differs: ") + location + ": " + mismatch;
-                    case ConformanceResult.Violated(var _, var location, var violation, var _) ->
-                            style.bad("Violated: ")
+                    case ConformanceResult.StepMismatch(var _, var location, var mismatch, var _) ->
+                            style.styleError("Differs: ") + location + ": " + mismatch;
+                    case ConformanceResult.ClaimViolated(
+                                    var _,
+                                    var location,
+                                    var violation,
+                                    var _) ->
+                            style.styleError("Violated: ")
                                     + location
                                     + ": "
-                                    + ModelWords.tuple(violation.tuple(), loadedModel.instance())
+                                    + ModelDescriptions.formatClaimInstance(
+                                            violation.tuple(), loadedModel.instance())
                                     + " is false after this step.";
                 };
-        lines.addAll(LineWrapper.fold(verdictLine, "  "));
-        if (!(result instanceof ConformanceResult.Agrees)) {
+        lines.addAll(LineWrapper.wrap(verdictLine, "  "));
+        if (!(conformanceResult instanceof ConformanceResult.Conforms)) {
             lines.add(
                     "See it in the window: ./ironwright window %s %s"
-                            .formatted(loadedModel.spec(), folder));
+                            .formatted(loadedModel.modelName(), logFolder));
         }
         return lines;
     }
 
     /// Formats the last few steps of a trace. The starting state is printed only if the whole
     /// trace is shown, because a later state would list every packet sent so far.
-    private static List<String> lastSteps(Trace trace, LoadedModel loadedModel, TraceText text) {
+    private static List<String> lastStepLines(
+            Trace trace, LoadedModel loadedModel, TraceText traceText) {
         var steps = trace.transitions();
-        int firstPrintedStep = Math.max(0, steps.size() - PRINTED_STEPS);
+        int firstPrintedStep = Math.max(0, steps.size() - MAX_PRINTED_STEPS);
         if (firstPrintedStep == 0) {
-            return text.lines(TraceTree.of(trace, loadedModel.instance()));
+            return traceText.formatLines(TraceTree.of(trace, loadedModel.instance()));
         }
         var traceSuffix =
                 new Trace(
                         steps.get(firstPrintedStep - 1).after(),
                         steps.subList(firstPrintedStep, steps.size()));
-        var tree = TraceTree.of(traceSuffix, loadedModel.instance());
+        var traceTree = TraceTree.of(traceSuffix, loadedModel.instance());
         var lines = new ArrayList<String>();
-        for (int i = 0; i < tree.later().size(); i++) {
-            var step = tree.later().get(i);
-            lines.addAll(text.step(TraceTree.number(firstPrintedStep + i + 1), step.event()));
-            lines.addAll(text.changes(StateDifference.between(tree.before(i), step.after())));
+        for (int i = 0; i < traceTree.steps().size(); i++) {
+            var step = traceTree.steps().get(i);
+            lines.addAll(
+                    traceText.formatStep(
+                            TraceTree.displayNumber(firstPrintedStep + i + 1), step.event()));
+            lines.addAll(
+                    traceText.formatChanges(
+                            StateDifference.between(
+                                    traceTree.stateBeforeStep(i), step.stateAfter())));
         }
         return lines;
     }

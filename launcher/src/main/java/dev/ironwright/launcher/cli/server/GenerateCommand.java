@@ -2,13 +2,13 @@ package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.generate.Generation;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
@@ -26,31 +26,33 @@ import java.util.Map;
 public final class GenerateCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Generates an implementation and tests it against every"
                                 + " explored transition.",
-                        Options.list(
-                                Options.value("--out", "DIR", "the output folder"),
-                                Options.flag(
+                        OptionSpecs.listOf(
+                                OptionSpecs.valueOption("--out", "DIR", "the output folder"),
+                                OptionSpecs.flagOption(
                                         "--keep",
                                         "keeps manual edits in DIR if they still agree"
                                                 + " with the model"),
                                 OutputFile.forceOption(),
-                                Options.set(),
-                                Options.network(),
-                                Options.choice(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.choiceOption(
                                         "--search",
                                         List.of("breadth-first", "symbolic"),
                                         "the search that finds the transitions to test"),
-                                Options.workers(),
-                                Options.value("--max-depth", "N", "limits the search depth to N"),
-                                Options.value("--max-states", "N", "explores N states at most"),
-                                Options.value(
+                                OptionSpecs.workersOption(),
+                                OptionSpecs.valueOption(
+                                        "--max-depth", "N", "limits the search depth to N"),
+                                OptionSpecs.valueOption(
+                                        "--max-states", "N", "explores N states at most"),
+                                OptionSpecs.valueOption(
                                         "--max-time",
                                         "TIME",
                                         "limits the search time, such as 60s or 5m"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--walks",
                                         "N",
                                         "also tests N random walks with production parameters")),
@@ -58,41 +60,51 @@ public final class GenerateCommand implements Command {
                                 "generate lock --out lock-service",
                                 "generate MyProtocol.java --out build/mine --max-states 100000",
                                 "generate iron-rsl --out rsl --keep --walks 100"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var folder =
-                options.text("--out")
+        var outputFolder =
+                options.stringValue("--out")
                         .map(Path::of)
                         .orElseThrow(GenerateCommand::missingOutputDirectory);
-        var choice = ModelChoice.of(options);
-        var plan = options.search().plan();
-        var rerunCommand = rerunCommand(choice, options);
-        var loadedModel = choice.load();
-        var text = new HeaderText(console.style());
-        console.print(text.header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
+        var modelChoice = ModelChoice.of(options);
+        var searchPlan = options.searchOptions().toPlan();
+        var rerunCommand = rerunCommand(modelChoice, options);
+        var loadedModel = modelChoice.load();
+        var headerText = new HeaderText(console.outStyle());
+        console.print(
+                headerText.headerLines(
+                        loadedModel.modelName(), loadedModel.instance(), rerunCommand));
         console.print("");
-        var output =
-                new Generation.Output(
-                        folder, options.has("--keep"), OutputFile.isForced(options), rerunCommand);
+        var outputOptions =
+                new CodeGeneration.OutputOptions(
+                        outputFolder,
+                        options.hasOption("--keep"),
+                        OutputFile.isForced(options),
+                        rerunCommand);
         var generation =
-                new Generation(
-                        loadedModel.spec(),
-                        loadedModel.loaded(),
+                new CodeGeneration(
+                        loadedModel.modelName(),
+                        loadedModel.compiledModel(),
                         new ModelCheck(
                                 loadedModel.instance(),
-                                options.search().forVariant(plan, loadedModel.loaded().variant())),
-                        choice.settings().keySet(),
-                        options.number("--walks"),
-                        output);
-        var control = new Control();
-        var result =
+                                options.searchOptions()
+                                        .applyVariantSearch(
+                                                searchPlan, loadedModel.compiledModel().variant())),
+                        modelChoice.boundSettings().keySet(),
+                        options.positiveInt("--walks"),
+                        outputOptions);
+        var searchControl = new Control();
+        var generationResult =
                 TerminalRunner.run(
-                        console, control, line -> generation.run(control, new ProgressText(line)));
-        console.print(result.document());
-        return switch (result.status()) {
+                        console,
+                        searchControl,
+                        progressLine ->
+                                generation.run(searchControl, new ProgressText(progressLine)));
+        console.print(generationResult.document());
+        return switch (generationResult.status()) {
             case WRITTEN -> ExitCode.OK;
             case DIFFERENT -> ExitCode.DIFFERS;
             case CANCELLED -> ExitCode.INTERRUPTED;
@@ -101,22 +113,22 @@ public final class GenerateCommand implements Command {
     }
 
     private static OptionException missingOutputDirectory() {
-        return OptionException.noSuchValue("--out", "", "a folder, such as --out lock");
+        return OptionException.invalidValue("--out", "", "a folder, such as --out lock");
     }
 
-    private static String rerunCommand(ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
         return new CommandLineBuilder("generate")
-                .parameter(choice.spec())
-                .classPath(choice.classPath())
-                .option("--out", options.text("--out"))
-                .settings(choice.settings())
-                .option("--network", options.text("--network"))
-                .options(options.has("--keep") ? Map.of("--keep", "") : Map.of())
-                .option("--search", options.text("--search"))
-                .option("--max-depth", options.text("--max-depth"))
-                .option("--max-states", options.text("--max-states"))
-                .option("--max-time", options.text("--max-time"))
-                .option("--walks", options.text("--walks"))
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addOption("--out", options.stringValue("--out"))
+                .addBoundSettings(modelChoice.boundSettings())
+                .addOption("--network", options.stringValue("--network"))
+                .addOptions(options.hasOption("--keep") ? Map.of("--keep", "") : Map.of())
+                .addOption("--search", options.stringValue("--search"))
+                .addOption("--max-depth", options.stringValue("--max-depth"))
+                .addOption("--max-states", options.stringValue("--max-states"))
+                .addOption("--max-time", options.stringValue("--max-time"))
+                .addOption("--walks", options.stringValue("--walks"))
                 .toString();
     }
 }

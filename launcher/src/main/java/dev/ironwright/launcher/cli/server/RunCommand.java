@@ -3,14 +3,14 @@ package dev.ironwright.launcher.cli.server;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
@@ -37,135 +37,143 @@ public final class RunCommand implements Command {
     private static final List<String> BENCH_ONLY_OPTIONS = List.of("--clients", "--value-size");
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Runs a protocol's generated servers: a local cluster with a"
                                 + " client, or one server of a distributed cluster.",
-                        options(),
+                        optionSpecs(),
                         List.of(
                                 "run iron-rsl --local 3",
                                 "run iron-rsl --local 3 --app MyStateMachine.java --request hello",
                                 "run two-phase-commit",
                                 "run iron-rsl --local 3 --bench 10s --clients 16 --format json",
                                 "run iron-rsl --replica 0 --config cluster.conf"))
-                .addPositional(Options.model());
+                .addPositional(OptionSpecs.modelParameter());
     }
 
-    private static List<OptionSpec> options() {
-        return Options.list(
-                Options.value(
+    private static List<OptionSpec> optionSpecs() {
+        return OptionSpecs.listOf(
+                OptionSpecs.valueOption(
                         "--local",
                         "N",
                         "starts N servers of the first role (default: as many as"
                                 + " the model has)"),
-                Options.value("--for", "TIME", "stops after this time, such as 60s, 5m or 1h"),
-                Options.flag(
+                OptionSpecs.valueOption(
+                        "--for", "TIME", "stops after this time, such as 60s, 5m or 1h"),
+                OptionSpecs.flagOption(
                         "--in-memory",
                         "disables persistence; by default, a server writes its state"
                                 + " to disk before responding"),
-                Options.value(
+                OptionSpecs.valueOption(
                         "--request", "TEXT", "the request that the client repeats (default: 1=1)"),
-                Options.value(
+                OptionSpecs.valueOption(
                         "--bench",
                         "TIME",
                         "measures throughput and latency under full load for this time"),
-                Options.value(
+                OptionSpecs.valueOption(
                         "--clients",
                         "N",
                         "with --bench: number of requests in flight (default: 1)"),
-                Options.value(
+                OptionSpecs.valueOption(
                         "--value-size",
                         "N",
                         "with --bench: writes values of N characters to random keys"),
-                Options.format(),
-                Options.value(
+                OptionSpecs.formatOption(),
+                OptionSpecs.valueOption(
                         "--app",
                         "NAME",
                         "the replicated application: counter, key-value, or a Java"
                                 + " file with a custom state machine"),
-                Options.value("--log", "DIR", "logs every step to DIR, for the conform command"),
-                Options.value(
+                OptionSpecs.valueOption(
+                        "--log", "DIR", "logs every step to DIR, for the conform command"),
+                OptionSpecs.valueOption(
                         "--transport",
                         "KIND",
                         "transport for small packets between servers: tcp or udp"
                                 + " (default: tcp)"),
-                Options.repeatable("--set", "NAME=VALUE", "sets a parameter of the protocol"),
-                Options.value(
+                OptionSpecs.repeatableOption(
+                        "--set", "NAME=VALUE", "sets a parameter of the protocol"),
+                OptionSpecs.valueOption(
                         "--replica",
                         "N",
                         "runs one server of a cluster, given by name or index, in"
                                 + " this process"),
-                Options.value(
+                OptionSpecs.valueOption(
                         "--config", "FILE", "with --replica: the cluster's configuration file"));
     }
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
-        if (!parsedOptions.has("--bench")) {
+        if (!parsedOptions.hasOption("--bench")) {
             rejectOptions(parsedOptions, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
         }
-        var loadedModel = model(parsedOptions);
-        var generatedServers = servers(loadedModel, parsedOptions, console);
+        var loadedModel = loadModel(parsedOptions);
+        var generatedServers = compileServers(loadedModel, parsedOptions, console);
         try {
-            return parsedOptions.has("--replica") || parsedOptions.has("--config")
+            return parsedOptions.hasOption("--replica") || parsedOptions.hasOption("--config")
                     ? runReplica(parsedOptions, generatedServers.code())
-                    : new LocalRun(parsedOptions, loadedModel, generatedServers, console).run();
+                    : new LocalClusterRun(parsedOptions, loadedModel, generatedServers, console)
+                            .run();
         } catch (BadConfigurationException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
     }
 
     /// Runs the server selected by `--replica` in this process, until the process exits.
-    private static ExitCode runReplica(ParsedOptions parsedOptions, HostCode code)
+    private static ExitCode runReplica(ParsedOptions parsedOptions, HostCode hostCode)
             throws BadConfigurationException {
         rejectOptions(
                 parsedOptions,
                 LOCAL_ONLY_OPTIONS,
                 "applies only to run --local; omit it, and configure the server in"
                         + " the --config file");
-        var file =
+        var configFile =
                 parsedOptions
-                        .text("--config")
+                        .stringValue("--config")
                         .orElseThrow(() -> missingOptionError("--config", "cluster.conf"));
-        var replica =
+        var replicaNameOrIndex =
                 parsedOptions
-                        .text("--replica")
+                        .stringValue("--replica")
                         .orElseThrow(() -> missingOptionError("--replica", "0"));
-        var configuration = ClusterConfiguration.read(Path.of(file), code);
+        var configuration = ClusterConfiguration.read(Path.of(configFile), hostCode);
         var configuredApplication =
-                configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
+                configuration.parameters().getOrDefault(LocalClusterRun.APPLICATION_PARAMETER, "");
         parsedOptions
-                .text("--app")
-                .map(LocalRun::application)
+                .stringValue("--app")
+                .map(LocalClusterRun::applicationConstant)
                 .filter(application -> !application.equalsIgnoreCase(configuredApplication))
                 .ifPresent(application -> {
-                    throw Failure.refused(
+                    throw CommandFailure.usageError(
                             "--app does not match the application in the"
                                     + " cluster's configuration",
                             "Write set.%s = %s into %s"
-                                    .formatted(LocalRun.APPLICATION, application, file));
+                                    .formatted(
+                                            LocalClusterRun.APPLICATION_PARAMETER,
+                                            application,
+                                            configFile));
                 });
         var servers = configuration.servers();
         var server =
                 servers.stream()
-                        .filter(each ->
-                                each.toString().equals(replica) || hasIndex(servers, each, replica))
+                        .filter(candidateServer ->
+                                candidateServer.toString().equals(replicaNameOrIndex)
+                                        || hasIndex(servers, candidateServer, replicaNameOrIndex))
                         .findFirst()
                         .orElseThrow(() ->
-                                OptionException.noSuchValue(
-                                        "--replica", replica, "one of " + servers));
-        Interruption.onFirst(() -> new Thread(() -> System.exit(0), "exit").start());
-        Server.main(code, new String[] {"--host", server.toString(), "--config", file});
+                                OptionException.invalidValue(
+                                        "--replica", replicaNameOrIndex, "one of " + servers));
+        InterruptHandler.onFirstInterrupt(() -> new Thread(() -> System.exit(0), "exit").start());
+        Server.main(hostCode, new String[] {"--host", server.toString(), "--config", configFile});
         return ExitCode.OK;
     }
 
     private static void rejectOptions(
-            ParsedOptions parsedOptions, List<String> options, String reason) {
-        options.stream()
-                .filter(parsedOptions::has)
+            ParsedOptions parsedOptions, List<String> optionNames, String reason) {
+        optionNames.stream()
+                .filter(parsedOptions::hasOption)
                 .findFirst()
                 .ifPresent(option -> {
-                    throw Failure.refused(option + " " + reason);
+                    throw CommandFailure.usageError(option + " " + reason);
                 });
     }
 
@@ -173,34 +181,36 @@ public final class RunCommand implements Command {
         return index.equals(String.valueOf(servers.indexOf(server)));
     }
 
-    private static Failure missingOptionError(String option, String example) {
-        return Failure.refused(
+    private static CommandFailure missingOptionError(String option, String exampleValue) {
+        return CommandFailure.usageError(
                 "running a single server requires both --replica and"
                         + " --config; missing "
                         + option,
-                "Add %s %s".formatted(option, example));
+                "Add %s %s".formatted(option, exampleValue));
     }
 
-    static LoadedModel model(ParsedOptions parsedOptions) {
+    static LoadedModel loadModel(ParsedOptions parsedOptions) {
         return new ModelChoice(
-                        parsedOptions.parameter(0).orElseThrow(),
+                        parsedOptions.positionalArgument(0).orElseThrow(),
                         Map.of(),
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClassPathOption.of(parsedOptions))
+                        ClassPathOption.parseEntries(parsedOptions))
                 .load();
     }
 
     /// Compiles the servers, with the state machine that `--app` names.
-    static GeneratedServers servers(
+    static GeneratedServers compileServers(
             LoadedModel loadedModel, ParsedOptions parsedOptions, Console console)
             throws IOException {
-        var cache = GeneratedServers.cache(console.processEnvironment().environment());
-        var generatedServers = GeneratedServers.cached(loadedModel.loaded(), cache);
-        var application = parsedOptions.text("--app").filter(name -> name.endsWith(".java"));
-        return application.isPresent()
-                ? generatedServers.with(Path.of(application.get()), cache)
+        var cacheFolder =
+                GeneratedServers.cache(console.processEnvironment().environmentVariables());
+        var generatedServers = GeneratedServers.cached(loadedModel.compiledModel(), cacheFolder);
+        var appSourceFile =
+                parsedOptions.stringValue("--app").filter(name -> name.endsWith(".java"));
+        return appSourceFile.isPresent()
+                ? generatedServers.with(Path.of(appSourceFile.get()), cacheFolder)
                 : generatedServers;
     }
 }

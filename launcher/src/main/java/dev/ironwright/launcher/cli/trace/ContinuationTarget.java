@@ -6,14 +6,14 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.scenario.Assertion;
-import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.PathFinder;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.invariants.scenario.ShortestPathFinder;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
 
@@ -24,76 +24,82 @@ import java.util.stream.Stream;
 /// The target of a search from the end of a scenario: a goal, a violation or a condition.
 public sealed interface ContinuationTarget {
 
-    record ToGoal(String goal) implements ContinuationTarget {}
+    record ToGoal(String goalName) implements ContinuationTarget {}
 
-    record ToViolation(String claim) implements ContinuationTarget {}
+    record ToViolation(String claimName) implements ContinuationTarget {}
 
-    record Until(Assertion.OfState assertion) implements ContinuationTarget {}
+    record UntilCondition(Assertion.StateAssertion assertion) implements ContinuationTarget {}
 
     /// Reads `--goal`, `--violation` and `--until`, of which one may be given.
     static Optional<ContinuationTarget> of(ParsedOptions options) {
         var targets =
                 Stream.of(
-                                options.text("--goal").<ContinuationTarget>map(ToGoal::new),
-                                options.text("--violation")
+                                options.stringValue("--goal").<ContinuationTarget>map(ToGoal::new),
+                                options.stringValue("--violation")
                                         .<ContinuationTarget>map(ToViolation::new),
-                                options.text("--until")
+                                options.stringValue("--until")
                                         .<ContinuationTarget>map(ContinuationTarget::parseUntil))
                         .flatMap(Optional::stream)
                         .toList();
         if (targets.size() > 1) {
-            throw Failure.refused(
+            throw CommandFailure.usageError(
                     "--goal, --violation and --until cannot be combined; specify only one");
         }
         return targets.stream().findFirst();
     }
 
-    private static Until parseUntil(String text) {
-        if (Line.parse("check: " + text)
-                instanceof Line.Check(var _, Assertion.OfState assertion)) {
-            return new Until(assertion);
+    private static UntilCondition parseUntil(String conditionText) {
+        if (ScenarioLine.parse("check: " + conditionText)
+                instanceof ScenarioLine.CheckLine(var _, Assertion.StateAssertion assertion)) {
+            return new UntilCondition(assertion);
         }
-        throw OptionException.noSuchValue(
-                "--until", text, "a condition such as 'acceptor0.promised == 2'");
+        throw OptionException.invalidValue(
+                "--until", conditionText, "a condition such as 'acceptor0.promised == 2'");
     }
 
-    default String words() {
+    default String description() {
         return switch (this) {
-            case ToGoal(var goal) -> "the goal " + goal;
-            case ToViolation(var claim) -> "a state where " + claim + " is false";
-            case Until(var assertion) -> "a state where " + assertion;
+            case ToGoal(var goalName) -> "the goal " + goalName;
+            case ToViolation(var claimName) -> "a state where " + claimName + " is false";
+            case UntilCondition(var assertion) -> "a state where " + assertion;
         };
     }
 
     /// Searches for a shortest path to the target. Ctrl-C cancels the search.
-    default PathFinder.Way from(
-            GlobalState state, LoadedModel loadedModel, Plan plan, Console console) {
-        var control = new Control();
-        var line = new ProgressLine(console, System::nanoTime);
-        var progress = new ProgressText(line);
-        var finder = new PathFinder(loadedModel.instance(), plan);
-        Interruption.onFirst(control::stop);
+    default ShortestPathFinder.PathResult searchFrom(
+            GlobalState startState, LoadedModel loadedModel, Plan searchPlan, Console console) {
+        var searchControl = new Control();
+        var progressLine = new ProgressLine(console, System::nanoTime);
+        var progressText = new ProgressText(progressLine);
+        var pathFinder = new ShortestPathFinder(loadedModel.instance(), searchPlan);
+        InterruptHandler.onFirstInterrupt(searchControl::stop);
         try {
             return switch (this) {
-                case ToGoal(var goal) -> finder.toGoal(state, goal, control, progress);
-                case ToViolation(var claim) ->
-                        finder.toViolation(state, List.of(claim), control, progress);
-                case Until(var assertion) -> finder.to(state, assertion, control, progress);
+                case ToGoal(var goalName) ->
+                        pathFinder.findPathToGoal(
+                                startState, goalName, searchControl, progressText);
+                case ToViolation(var claimName) ->
+                        pathFinder.findPathToViolation(
+                                startState, List.of(claimName), searchControl, progressText);
+                case UntilCondition(var assertion) ->
+                        pathFinder.findPathToCondition(
+                                startState, assertion, searchControl, progressText);
             };
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage()));
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         } finally {
-            line.done();
+            progressLine.erase();
         }
     }
 
-    static ExitCode exitCode(PathFinder.Way result) {
-        return switch (result) {
-            case PathFinder.Way.Found _ -> ExitCode.OK;
-            case PathFinder.Way.None _ -> ExitCode.UNREACHED;
-            case PathFinder.Way.Unknown(var limit, var _) ->
-                    limit == Verdict.Limit.CANCELLED ? ExitCode.INTERRUPTED : ExitCode.LIMIT;
-            case PathFinder.Way.Failed(var error, var _) -> ExitCode.ofSearchError(error.kind());
+    static ExitCode exitCode(ShortestPathFinder.PathResult searchResult) {
+        return switch (searchResult) {
+            case ShortestPathFinder.PathResult.PathFound _ -> ExitCode.OK;
+            case ShortestPathFinder.PathResult.Unreachable _ -> ExitCode.UNREACHED;
+            case ShortestPathFinder.PathResult.Inconclusive(var reachedLimit, var _) ->
+                    reachedLimit == Verdict.Limit.CANCELLED ? ExitCode.INTERRUPTED : ExitCode.LIMIT;
+            case ShortestPathFinder.PathResult.ModelFailed(var error, var _) ->
+                    ExitCode.ofSearchError(error.kind());
         };
     }
 }

@@ -6,22 +6,22 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.reduction.EventLog;
-import dev.ironwright.invariants.reduction.Interleaving;
+import dev.ironwright.invariants.reduction.IoEventLog;
 import dev.ironwright.invariants.reduction.LiptonReduction;
-import dev.ironwright.invariants.reduction.Obligation;
+import dev.ironwright.invariants.reduction.RandomIoInterleaver;
+import dev.ironwright.invariants.reduction.ReductionObligation;
 import dev.ironwright.invariants.reduction.ReductionReplay;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.ReductionText;
+import dev.ironwright.invariants.report.text.LiptonReductionText;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.EventLogJson;
@@ -36,152 +36,159 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// The `reduce` command, which applies Lipton reduction to reorder a log of send and receive
-/// events into atomic host steps.
+/// The `reduceAndPrint` command, which applies Lipton reduction to reorder a log of send and
+/// receive events into atomic host steps.
 public final class ReduceCommand implements Command {
 
-    private static final long SEED = 1;
-    private static final String REDUCED = "reduced";
-    private static final String REFUSED = "refused";
+    private static final long DEFAULT_SEED = 1;
+    private static final String REDUCED_VERDICT = "reduced";
+    private static final String REJECTED_VERDICT = "refused";
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Reorders a log of sends and receives into equivalent atomic"
                                 + " host steps, or reports the two events that prevent it.",
-                        Options.list(
-                                Options.set(),
-                                Options.network(),
-                                Options.value(
+                        OptionSpecs.listOf(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
                                         "--seed",
                                         "N",
                                         "random seed for interleaving a trace's events"
                                                 + " (default: 1)"),
-                                Options.value(
+                                OptionSpecs.valueOption(
                                         "--events",
                                         "FILE.jsonl",
                                         "writes the event log derived from the trace"),
-                                Options.choice(
+                                OptionSpecs.choiceOption(
                                         "--expect",
-                                        List.of(REDUCED, REFUSED),
+                                        List.of(REDUCED_VERDICT, REJECTED_VERDICT),
                                         "exits with status 0 if this is the verdict,"
                                                 + " otherwise 19;",
                                         "refused:RULE also specifies the violated rule"),
                                 OutputFile.forceOption(),
-                                Options.format()),
+                                OptionSpecs.formatOption()),
                         List.of(
                                 "reduce bug.itf.json --seed 7 --events bug.jsonl",
                                 "reduce bug.jsonl"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "1",
                                 "FILE",
                                 "a trace from check --trace, or a log with one event per line"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "0..1",
-                                Options.MODEL,
+                                OptionSpecs.MODEL_LABEL,
                                 "the model (default: the one named in the trace)"));
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        checkExpected(options);
-        var path = options.parameter(0).orElseThrow();
-        var text = TraceCommand.read(path);
-        if (EventLogJson.isEventLog(text)) {
-            return reduce(read(text), options, console);
+        validateExpectOption(options);
+        var path = options.positionalArgument(0).orElseThrow();
+        var fileText = TraceCommand.readTraceText(path);
+        if (EventLogJson.isEventLog(fileText)) {
+            return reduceAndPrint(parseEventLog(fileText), options, console);
         }
-        return reduceTrace(ItfFile.read(text), options, console);
+        return reduceTrace(ItfFile.read(fileText), options, console);
     }
 
-    private static EventLog read(String text) {
+    private static IoEventLog parseEventLog(String logText) {
         try {
-            return EventLogJson.read(text);
-        } catch (EventLogJson.UnreadableException e) {
-            throw Failure.refused(
+            return EventLogJson.read(logText);
+        } catch (EventLogJson.InvalidEventException e) {
+            throw CommandFailure.usageError(
                     String.valueOf(e.getMessage()), "See docs/analysis.md for the log format.");
         }
     }
 
-    private static ExitCode reduceTrace(ItfFile file, ParsedOptions options, Console console)
+    private static ExitCode reduceTrace(ItfFile itfFile, ParsedOptions options, Console console)
             throws IOException {
         var modelName =
-                options.parameter(1)
-                        .or(() -> TraceCommand.modelOf(options.parameter(0).orElseThrow(), file))
+                options.positionalArgument(1)
+                        .or(() ->
+                                TraceCommand.resolveModelName(
+                                        options.positionalArgument(0).orElseThrow(), itfFile))
                         .orElseThrow(() ->
-                                Failure.refused(
+                                CommandFailure.usageError(
                                         "the trace names no model",
                                         "Specify the model after the file name."));
-        var loadedModel = TraceCommand.choice(modelName, file, options).load();
-        var trace = replay(loadedModel, file);
+        var loadedModel = TraceCommand.modelChoice(modelName, itfFile, options).load();
+        var trace = replayTrace(loadedModel, itfFile);
         var network = loadedModel.instance().setup().network();
-        var refusal = Interleaving.refusal(trace, network);
-        if (refusal.isPresent()) {
-            throw Failure.refused(
-                    "the trace cannot be reduced: " + refusal.get(),
+        var unsupportedReason = RandomIoInterleaver.unsupportedReason(trace, network);
+        if (unsupportedReason.isPresent()) {
+            throw CommandFailure.usageError(
+                    "the trace cannot be reduced: " + unsupportedReason.get(),
                     "Use a model whose hosts communicate only by messages.");
         }
-        var seed = options.seed("--seed").orElse(SEED);
-        var log = Interleaving.of(trace, network, new SplittableRandom(seed));
-        if (options.text("--events").isPresent()) {
-            var lines = Joiner.on("\n").join(EventLogJson.lines(log)) + "\n";
-            OutputFile.of("--events", options.text("--events").get(), lines, options)
-                    .write(FileChecksum.inJson("{", lines));
+        var seed = options.longValue("--seed").orElse(DEFAULT_SEED);
+        var eventLog = RandomIoInterleaver.interleave(trace, network, new SplittableRandom(seed));
+        if (options.stringValue("--events").isPresent()) {
+            var eventLogText = Joiner.on("\n").join(EventLogJson.toJsonLines(eventLog)) + "\n";
+            OutputFile.of("--events", options.stringValue("--events").get(), eventLogText, options)
+                    .write(FileChecksum.insertIntoJson("{", eventLogText));
         }
         if (new ReductionReplay(loadedModel.instance())
-                .of(trace, LiptonReduction.of(log).steps())
+                .replayReordered(trace, LiptonReduction.reduce(eventLog).atomicSteps())
                 .isEmpty()) {
             throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
         }
-        return reduce(log, options, console);
+        return reduceAndPrint(eventLog, options, console);
     }
 
-    private static Trace replay(LoadedModel loadedModel, ItfFile file) {
-        return switch (new ItfReplay(loadedModel.instance()).follow(file.story())) {
-            case ItfReplay.Answer.Accepted(var trace) -> trace;
-            case ItfReplay.Answer.NoSuchStart _, ItfReplay.Answer.Refused _ ->
-                    throw Failure.refused(
-                            "the trace does not match the model " + loadedModel.spec(),
+    private static Trace replayTrace(LoadedModel loadedModel, ItfFile file) {
+        return switch (new ItfReplay(loadedModel.instance()).replay(file.trace())) {
+            case ItfReplay.ReplayResult.Accepted(var trace) -> trace;
+            case ItfReplay.ReplayResult.NoMatchingInitialState _,
+                    ItfReplay.ReplayResult.Rejected _ ->
+                    throw CommandFailure.usageError(
+                            "the trace does not match the model " + loadedModel.modelName(),
                             "Run ./ironwright trace FILE to see which step differs.");
         };
     }
 
-    private static ExitCode reduce(EventLog log, ParsedOptions options, Console console) {
-        var file = options.parameter(0).orElseThrow();
-        var text = new ReductionText(console.style());
-        var json = options.format() == Format.JSON;
-        var violation = Obligation.breach(log);
+    private static ExitCode reduceAndPrint(
+            IoEventLog eventLog, ParsedOptions options, Console console) {
+        var inputPath = options.positionalArgument(0).orElseThrow();
+        var reductionText = new LiptonReductionText(console.outStyle());
+        var isJsonFormat = options.outputFormat() == OutputFormat.JSON;
+        var violation = ReductionObligation.findViolation(eventLog);
         if (violation.isPresent()) {
             console.print(
-                    json
-                            ? List.of(Json.write(ReductionJson.of(file, log, violation.get())))
-                            : text.lines(violation.get()));
-            var verdict = REFUSED + ":" + violation.get().rule().label();
+                    isJsonFormat
+                            ? List.of(
+                                    Json.serialize(
+                                            ReductionJson.of(inputPath, eventLog, violation.get())))
+                            : reductionText.formatLines(violation.get()));
+            var verdict = REJECTED_VERDICT + ":" + violation.get().rule().label();
             return exitCode(verdict, ExitCode.ASSUMPTION, options, console);
         }
-        var reduced = LiptonReduction.of(log);
-        if (json) {
-            console.print(Json.write(ReductionJson.of(file, log, reduced)));
-            return exitCode(REDUCED, ExitCode.OK, options, console);
+        var reduction = LiptonReduction.reduce(eventLog);
+        if (isJsonFormat) {
+            console.print(Json.serialize(ReductionJson.of(inputPath, eventLog, reduction)));
+            return exitCode(REDUCED_VERDICT, ExitCode.OK, options, console);
         }
-        console.print(text.lines(log, reduced));
+        console.print(reductionText.formatLines(eventLog, reduction));
         console.print("");
-        console.print(LineWrapper.fold(text.sentence(log, reduced), "  "));
-        return exitCode(REDUCED, ExitCode.OK, options, console);
+        console.print(LineWrapper.wrap(reductionText.summarySentence(eventLog, reduction), "  "));
+        return exitCode(REDUCED_VERDICT, ExitCode.OK, options, console);
     }
 
-    private static void checkExpected(ParsedOptions options) {
-        var rules =
+    private static void validateExpectOption(ParsedOptions options) {
+        var ruleVerdicts =
                 Arrays.stream(ReductionViolation.Rule.values())
-                        .map(rule -> REFUSED + ":" + rule.label());
-        var validVerdicts = Stream.concat(Stream.of(REDUCED, REFUSED), rules).toList();
-        options.text("--expect")
+                        .map(rule -> REJECTED_VERDICT + ":" + rule.label());
+        var validVerdicts =
+                Stream.concat(Stream.of(REDUCED_VERDICT, REJECTED_VERDICT), ruleVerdicts).toList();
+        options.stringValue("--expect")
                 .filter(expectedVerdict -> !validVerdicts.contains(expectedVerdict))
                 .ifPresent(expectedVerdict -> {
-                    throw OptionException.noSuchValue(
+                    throw OptionException.invalidValue(
                             "--expect", expectedVerdict, String.join(", ", validVerdicts));
                 });
     }
@@ -190,17 +197,17 @@ public final class ReduceCommand implements Command {
     ///
     /// @param verdict `reduced`, or `refused:RULE` with the violated rule
     private static ExitCode exitCode(
-            String verdict, ExitCode defaultCode, ParsedOptions options, Console console) {
-        var expectedVerdict = options.text("--expect");
+            String verdict, ExitCode defaultExitCode, ParsedOptions options, Console console) {
+        var expectedVerdict = options.stringValue("--expect");
         if (expectedVerdict.isEmpty()) {
-            return defaultCode;
+            return defaultExitCode;
         }
         if (verdict.equals(expectedVerdict.get())
                 || verdict.startsWith(expectedVerdict.get() + ":")) {
             return ExitCode.OK;
         }
         console.printErr(
-                LineWrapper.fold(
+                LineWrapper.wrap(
                         "Expected the verdict %s, but found %s."
                                 .formatted(expectedVerdict.get(), verdict),
                         "  "));

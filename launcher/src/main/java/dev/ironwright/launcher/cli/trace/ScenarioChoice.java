@@ -4,14 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.UndecodableException;
-import dev.ironwright.protocols.loader.internal.source.InputFile;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,84 +25,91 @@ import java.util.stream.Stream;
 /// The scenario named on the command line: a built-in one, a file, or an empty scenario if the
 /// argument names a model.
 ///
-/// @param model the name or path of the scenario's model
-public record ScenarioChoice(Scenario scenario, String model) {
+/// @param modelName the name or path of the scenario's model
+public record ScenarioChoice(Scenario scenario, String modelName) {
 
-    private static final String EXTENSION = ".scenario";
+    private static final String FILE_EXTENSION = ".scenario";
 
     /// A scenario bundled with a built-in protocol.
-    public record BuiltIn(String model, String name, String text) {
+    public record BuiltInScenario(String modelName, String name, String text) {
 
         String title() {
-            return Scenario.parse(name + EXTENSION, text).title();
+            return Scenario.parse(name + FILE_EXTENSION, text).title();
         }
 
-        String spec() {
-            return model + "/" + name;
+        String qualifiedName() {
+            return modelName + "/" + name;
         }
     }
 
     /// Returns all built-in scenarios, ordered by model and name.
-    public static List<BuiltIn> builtIn() {
+    public static List<BuiltInScenario> builtInScenarios() {
         return Library.builtIn().entries().stream()
                 .flatMap(entry ->
                         entry.scenarios().stream()
                                 .map(file ->
-                                        new BuiltIn(
-                                                entry.name(), nameOf(file.name()), file.text())))
+                                        new BuiltInScenario(
+                                                entry.name(),
+                                                withoutExtension(file.name()),
+                                                file.text())))
                 .toList();
     }
 
-    private static String nameOf(String file) {
-        return file.substring(0, file.length() - EXTENSION.length());
+    private static String withoutExtension(String fileName) {
+        return fileName.substring(0, fileName.length() - FILE_EXTENSION.length());
     }
 
-    static ScenarioChoice of(String modelName) throws IOException {
-        var path = Path.of(modelName);
-        if (modelName.endsWith(EXTENSION) && Files.isRegularFile(path)) {
-            var scenario = Scenario.parse(modelName, read(path));
-            return new ScenarioChoice(scenario, modelOf(path, scenario));
+    static ScenarioChoice of(String scenarioOrModelName) throws IOException {
+        var path = Path.of(scenarioOrModelName);
+        if (scenarioOrModelName.endsWith(FILE_EXTENSION) && Files.isRegularFile(path)) {
+            var scenario = Scenario.parse(scenarioOrModelName, readScenarioText(path));
+            return new ScenarioChoice(scenario, resolveModelName(path, scenario));
         }
-        var builtInScenarios = builtIn();
+        var builtInScenarios = builtInScenarios();
         var matchingScenarios =
                 builtInScenarios.stream()
-                        .filter(each ->
-                                each.name().equals(modelName) || each.spec().equals(modelName))
+                        .filter(builtInScenario ->
+                                builtInScenario.name().equals(scenarioOrModelName)
+                                        || builtInScenario
+                                                .qualifiedName()
+                                                .equals(scenarioOrModelName))
                         .toList();
         return switch (matchingScenarios.size()) {
             case 1 -> of(matchingScenarios.getFirst());
             case 0 ->
-                    emptyScenario(modelName)
-                            .orElseThrow(() -> unknownScenarioError(modelName, builtInScenarios));
+                    emptyScenario(scenarioOrModelName)
+                            .orElseThrow(() ->
+                                    unknownScenarioError(scenarioOrModelName, builtInScenarios));
             default ->
-                    throw Failure.refused(
-                            "several scenarios are named " + modelName,
+                    throw CommandFailure.usageError(
+                            "several scenarios are named " + scenarioOrModelName,
                             "Specify one of: "
                                     + matchingScenarios.stream()
-                                            .map(BuiltIn::spec)
+                                            .map(BuiltInScenario::qualifiedName)
                                             .collect(joining(", ")));
         };
     }
 
-    private static String read(Path path) throws IOException {
+    private static String readScenarioText(Path path) throws IOException {
         try {
-            return InputFile.SCENARIO.read(path);
-        } catch (UndecodableException | InputFile.TooLargeException e) {
-            throw Failure.refused(
+            return InputFileKind.SCENARIO.read(path);
+        } catch (UndecodableException | InputFileKind.TooLargeException e) {
+            throw CommandFailure.usageError(
                     "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }
     }
 
     /// Resolves a scenario's model. A path relative to the scenario file takes precedence over
     /// one relative to the working directory.
-    private static String modelOf(Path path, Scenario scenario) {
+    private static String resolveModelName(Path path, Scenario scenario) {
         var folder = path.toAbsolutePath().resolveSibling("");
-        return ModelPlace.in(folder, scenario.model()).orElse(scenario.model());
+        return ModelPlace.in(folder, scenario.modelName()).orElse(scenario.modelName());
     }
 
-    private static ScenarioChoice of(BuiltIn builtInScenario) {
-        var scenario = Scenario.parse(builtInScenario.name() + EXTENSION, builtInScenario.text());
-        return new ScenarioChoice(scenario, scenario.model());
+    private static ScenarioChoice of(BuiltInScenario builtInScenario) {
+        var scenario =
+                Scenario.parse(builtInScenario.name() + FILE_EXTENSION, builtInScenario.text());
+        return new ScenarioChoice(scenario, scenario.modelName());
     }
 
     /// Returns a scenario without steps if the argument names a model instead of a scenario.
@@ -111,7 +118,7 @@ public record ScenarioChoice(Scenario scenario, String model) {
         if (!isBuiltInModel && !Files.exists(Path.of(modelName.replaceFirst(":[^:/\\\\]*$", "")))) {
             return Optional.empty();
         }
-        var empty =
+        var emptyScenario =
                 new Scenario(
                         modelName,
                         "Initial state",
@@ -120,29 +127,37 @@ public record ScenarioChoice(Scenario scenario, String model) {
                         Map.of(),
                         Optional.empty(),
                         List.of());
-        return Optional.of(new ScenarioChoice(empty, modelName));
+        return Optional.of(new ScenarioChoice(emptyScenario, modelName));
     }
 
-    private static Failure unknownScenarioError(String modelName, List<BuiltIn> builtInScenarios) {
-        var names =
+    private static CommandFailure unknownScenarioError(
+            String scenarioName, List<BuiltInScenario> builtInScenarios) {
+        var knownNames =
                 builtInScenarios.stream()
-                        .flatMap(each -> Stream.of(each.name(), each.spec()))
+                        .flatMap(builtInScenario ->
+                                Stream.of(builtInScenario.name(), builtInScenario.qualifiedName()))
                         .toList();
-        var message = "no such scenario: " + modelName;
-        return ClosestName.to(modelName, names)
-                .map(suggestion -> Failure.refused(message, "Did you mean " + suggestion + "?"))
+        var message = "no such scenario: " + scenarioName;
+        return ClosestName.findClosest(scenarioName, knownNames)
+                .map(suggestion ->
+                        CommandFailure.usageError(message, "Did you mean " + suggestion + "?"))
                 .orElseGet(() ->
-                        Failure.refused(
+                        CommandFailure.usageError(
                                 message, "Run ./ironwright scenario to list the scenarios."));
     }
 
     /// Loads the model with the scenario's bounds and network, unless options override them.
-    ModelChoice.LoadedModel load(ParsedOptions options) {
-        var settings = new LinkedHashMap<>(scenario.settings());
-        settings.putAll(options.settings("--set"));
-        var network = options.network("--network").or(scenario::network);
+    ModelChoice.LoadedModel loadModel(ParsedOptions options) {
+        var boundSettings = new LinkedHashMap<>(scenario.boundSettings());
+        boundSettings.putAll(options.nameValuePairs("--set"));
+        var network = options.networkOverride("--network").or(scenario::network);
         return new ModelChoice(
-                        model, settings, Map.of(), List.of(), network, ClassPathOption.of(options))
+                        modelName,
+                        boundSettings,
+                        Map.of(),
+                        List.of(),
+                        network,
+                        ClassPathOption.parseEntries(options))
                 .load();
     }
 }

@@ -3,17 +3,17 @@ package dev.ironwright.launcher.cli.trace;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.scenario.PathFinder;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
+import dev.ironwright.invariants.scenario.ShortestPathFinder;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
@@ -34,34 +34,37 @@ import java.util.stream.Stream;
 public final class ScenarioCommand implements Command {
 
     private static final List<OptionSpec> OPTIONS =
-            Options.list(
-                    Options.value("--goal", "NAME", "continues with a shortest trace to this goal"),
-                    Options.value(
+            OptionSpecs.listOf(
+                    OptionSpecs.valueOption(
+                            "--goal", "NAME", "continues with a shortest trace to this goal"),
+                    OptionSpecs.valueOption(
                             "--violation", "NAME", "continues to a state that violates this claim"),
-                    Options.value(
+                    OptionSpecs.valueOption(
                             "--until",
                             "CONDITION",
                             "continues until this condition holds, such as",
                             "'acceptor0.promised == 2 and learner0.learned != none'"),
-                    Options.set(),
-                    Options.network(),
-                    Options.workers(),
-                    Options.value(
+                    OptionSpecs.setBoundOption(),
+                    OptionSpecs.networkOption(),
+                    OptionSpecs.workersOption(),
+                    OptionSpecs.valueOption(
                             "--max-depth", "N", "limits the continuation to fewer than N steps"),
-                    Options.value("--max-states", "N", "stops after N distinct states"),
-                    Options.value("--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
-                    Options.format(),
-                    Options.scenario("writes the scenario and its continuation to a file"),
+                    OptionSpecs.valueOption("--max-states", "N", "stops after N distinct states"),
+                    OptionSpecs.valueOption(
+                            "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                    OptionSpecs.formatOption(),
+                    OptionSpecs.scenarioFileOption(
+                            "writes the scenario and its continuation to a file"),
                     OutputFile.forceOption(),
-                    Options.value(
+                    OptionSpecs.valueOption(
                             "--trace",
                             "FILE.itf.json",
                             "writes all steps in the Informal Trace Format;",
                             "- writes them to standard output"));
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Replays a scenario (a scripted execution), or lists the"
                                 + " built-in scenarios.",
                         OPTIONS,
@@ -71,151 +74,172 @@ public final class ScenarioCommand implements Command {
                                 "scenario my.scenario --goal ValueIsLearned",
                                 "scenario paxos --until 'acceptor0.promised == 2'"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0,
                                 "0..1",
-                                Options.SCENARIO,
+                                OptionSpecs.SCENARIO_LABEL,
                                 "a built-in scenario, a .scenario file, or a model to"
                                         + " start from its initial state"));
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        var file = TraceFile.of(options);
+        var traceFile = TraceDestination.of(options);
         var scenarioFile = ScenarioFile.of(options);
-        file.rejectStdoutConflict(options.format());
-        if (options.parameter(0).isEmpty()) {
-            return list(options, console);
+        traceFile.rejectStdoutConflict(options.outputFormat());
+        if (options.positionalArgument(0).isEmpty()) {
+            return listScenarios(options, console);
         }
-        var choice = ScenarioChoice.of(options.parameter(0).get());
-        if (choice.scenario().stepsWithinBounds().isPresent()
-                && (options.has("--trace") || ContinuationTarget.of(options).isPresent())) {
-            throw Failure.refused(
+        var scenarioChoice = ScenarioChoice.of(options.positionalArgument(0).get());
+        if (scenarioChoice.scenario().stepCountWithinBounds().isPresent()
+                && (options.hasOption("--trace") || ContinuationTarget.of(options).isPresent())) {
+            throw CommandFailure.usageError(
                     "a scenario that lifts the bounds cannot be continued by a search or stored as"
                             + " a trace",
                     "Replace its `lift bounds` line with `set:` lines that raise the bounds.");
         }
-        var result =
+        var runResult =
                 replayAndContinue(
-                        choice,
+                        scenarioChoice,
                         options,
-                        file.isStandardOutput() ? console.redirectedToErr() : console);
+                        traceFile.isStandardOutput() ? console.redirectedToErr() : console);
         var trace =
-                result.trace()
-                        .map(scenarioList ->
-                                result.loadedModel()
-                                        .trace(scenarioList, "replayed", Optional.empty()))
-                        .map(json -> TraceNote.addTo(json, TraceNote.of(result.replayed())));
-        var writtenTrace = file.write(trace, console);
-        boolean boundsUnchanged = options.all("--set").isEmpty() && !options.has("--network");
-        var savedScenario =
+                runResult
+                        .completeTrace()
+                        .map(replayedTrace ->
+                                runResult
+                                        .loadedModel()
+                                        .toItfTrace(replayedTrace, "replayed", Optional.empty()))
+                        .map(json ->
+                                TraceNote.addToTrace(
+                                        json, TraceNote.notesOf(runResult.replayResult())));
+        var writtenTrace = traceFile.write(trace, console);
+        boolean boundsUnchanged =
+                options.allValues("--set").isEmpty() && !options.hasOption("--network");
+        var scenarioExitCode =
                 scenarioFile.write(
                         () ->
                                 boundsUnchanged
-                                        ? result.completeScenario()
-                                        : result.withCurrentBounds(),
+                                        ? runResult.completeScenario()
+                                        : runResult.scenarioWithCurrentBounds(),
                         console);
-        if (options.format() == Format.JSON) {
+        if (options.outputFormat() == OutputFormat.JSON) {
             console.print(
-                    Json.write(
+                    Json.serialize(
                             ScenarioJson.of(
-                                    result.replayed(),
-                                    result.search(),
-                                    result.loadedModel().instance(),
+                                    runResult.replayResult(),
+                                    runResult.continuationResult(),
+                                    runResult.loadedModel().instance(),
                                     trace)));
         }
-        writtenTrace.note().ifPresent(console::printErr);
-        return Stream.of(result.exit(), writtenTrace.exit(), savedScenario)
-                .filter(code -> code != ExitCode.OK)
+        writtenTrace.userMessage().ifPresent(console::printErr);
+        return Stream.of(runResult.exitCode(), writtenTrace.exitCode(), scenarioExitCode)
+                .filter(exitCode -> exitCode != ExitCode.OK)
                 .findFirst()
                 .orElse(ExitCode.OK);
     }
 
-    private static ExitCode list(ParsedOptions options, Console console) {
-        var scenarioList = new ScenarioList(ScenarioChoice.builtIn());
-        switch (options.format()) {
-            case TEXT -> console.print(scenarioList.lines(console.style()));
-            default -> console.print(scenarioList.json());
+    private static ExitCode listScenarios(ParsedOptions options, Console console) {
+        var scenarioList = new ScenarioList(ScenarioChoice.builtInScenarios());
+        switch (options.outputFormat()) {
+            case TEXT -> console.print(scenarioList.lines(console.outStyle()));
+            default -> console.print(scenarioList.toJson());
         }
         return ExitCode.OK;
     }
 
     /// The result of replaying a scenario and of the optional search for a continuation.
-    private record Result(
-            LoadedModel loadedModel, ReplayResult replayed, Optional<PathFinder.Way> search) {
+    private record ScenarioRunResult(
+            LoadedModel loadedModel,
+            ReplayResult replayResult,
+            Optional<ShortestPathFinder.PathResult> continuationResult) {
 
-        ExitCode exit() {
-            if (!replayed.passed()) {
+        ExitCode exitCode() {
+            if (!replayResult.passed()) {
                 return ExitCode.DIFFERS;
             }
-            return replayed.next().isPresent()
+            return replayResult.firstUnsolvedQuestion().isPresent()
                     ? ExitCode.LIMIT
-                    : search.map(ContinuationTarget::exitCode).orElse(ExitCode.OK);
+                    : continuationResult.map(ContinuationTarget::exitCode).orElse(ExitCode.OK);
         }
 
         private Optional<Trace> continuation() {
-            return search.flatMap(it ->
-                    it instanceof PathFinder.Way.Found(var trace, var _)
+            return continuationResult.flatMap(it ->
+                    it instanceof ShortestPathFinder.PathResult.PathFound(var trace, var _)
                             ? Optional.of(trace)
                             : Optional.empty());
         }
 
         /// Returns the replayed trace followed by its continuation, if any.
-        Optional<Trace> trace() {
-            return replayed.trace()
-                    .map(first ->
+        Optional<Trace> completeTrace() {
+            return replayResult
+                    .trace()
+                    .map(replayedTrace ->
                             continuation().stream()
                                     .flatMap(continuation -> continuation.transitions().stream())
-                                    .reduce(first, Trace::then, (one, _) -> one));
+                                    .reduce(
+                                            replayedTrace,
+                                            Trace::then,
+                                            (joinedTrace, _) -> joinedTrace));
         }
 
         Optional<Scenario> completeScenario() {
             return Optional.of(
                     continuation()
                             .map(continuation ->
-                                    replayed.scenario().then(loadedModel.instance(), continuation))
-                            .orElse(replayed.scenario()));
+                                    replayResult
+                                            .scenario()
+                                            .extendedBy(loadedModel.instance(), continuation))
+                            .orElse(replayResult.scenario()));
         }
 
         /// Returns the complete scenario with the bounds that were actually used.
-        Optional<Scenario> withCurrentBounds() {
+        Optional<Scenario> scenarioWithCurrentBounds() {
             return completeScenario()
-                    .map(scenarioList -> scenarioList.within(loadedModel.instance()));
+                    .map(scenario -> scenario.withBoundsOf(loadedModel.instance()));
         }
     }
 
-    private static Result replayAndContinue(
-            ScenarioChoice choice, ParsedOptions options, Console console) {
-        var target = ContinuationTarget.of(options);
-        var loadedModel = choice.load(options);
-        var text = new ScenarioText(loadedModel.instance(), console.style());
-        boolean printsText = options.format() == Format.TEXT;
+    private static ScenarioRunResult replayAndContinue(
+            ScenarioChoice scenarioChoice, ParsedOptions options, Console console) {
+        var continuationTarget = ContinuationTarget.of(options);
+        var loadedModel = scenarioChoice.loadModel(options);
+        var scenarioText = new ScenarioText(loadedModel.instance(), console.outStyle());
+        boolean printsText = options.outputFormat() == OutputFormat.TEXT;
         try {
             var replayResult =
-                    new ScenarioReplayer(loadedModel.instance()).follow(choice.scenario());
+                    new ScenarioReplayer(loadedModel.instance()).replay(scenarioChoice.scenario());
             if (printsText) {
-                console.print(text.lines(replayResult, choice.model()));
+                console.print(scenarioText.lines(replayResult, scenarioChoice.modelName()));
                 console.out().flush();
             }
-            if (target.isEmpty() || replayResult.stop().isPresent()) {
-                return new Result(loadedModel, replayResult, Optional.empty());
+            if (continuationTarget.isEmpty() || replayResult.earlyStop().isPresent()) {
+                return new ScenarioRunResult(loadedModel, replayResult, Optional.empty());
             }
-            if (replayResult.next().isPresent()) {
-                throw Failure.refused(
+            if (replayResult.firstUnsolvedQuestion().isPresent()) {
+                throw CommandFailure.usageError(
                         "the scenario has open questions; answer them before"
                                 + " searching for a continuation");
             }
             var lastState = replayResult.trace().orElseThrow().last();
-            var plan = options.search().plan();
-            var search = target.get().from(lastState, loadedModel, plan, console);
+            var searchPlan = options.searchOptions().toPlan();
+            var continuationResult =
+                    continuationTarget
+                            .get()
+                            .searchFrom(lastState, loadedModel, searchPlan, console);
             if (printsText) {
                 console.print("");
-                console.print(LineWrapper.fold(text.search(search, target.get().words()), "  "));
-                console.print(text.steps(search));
+                console.print(
+                        LineWrapper.wrap(
+                                scenarioText.searchResultSentence(
+                                        continuationResult, continuationTarget.get().description()),
+                                "  "));
+                console.print(scenarioText.stepLines(continuationResult));
             }
-            return new Result(loadedModel, replayResult, Optional.of(search));
+            return new ScenarioRunResult(
+                    loadedModel, replayResult, Optional.of(continuationResult));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, loadedModel.loaded().sources());
+            throw CommandFailure.invalidModel(e, loadedModel.compiledModel().sources());
         }
     }
 }

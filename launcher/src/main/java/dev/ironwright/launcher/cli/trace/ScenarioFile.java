@@ -4,10 +4,10 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.scenario.Assertion;
-import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -18,31 +18,32 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Implements `--scenario`, which saves an execution as an editable scenario file.
-public record ScenarioFile(Optional<OutputFile> output) {
+public record ScenarioFile(Optional<OutputFile> outputFile) {
 
     /// Reads `--scenario`, and validates the path before a long search starts.
     public static ScenarioFile of(ParsedOptions options) {
         return new ScenarioFile(
-                options.text("--scenario").map(name -> OutputFile.of("--scenario", name, options)));
+                options.stringValue("--scenario")
+                        .map(fileName -> OutputFile.of("--scenario", fileName, options)));
     }
 
     /// Writes the scenario if `--scenario` was given and there is one.
-    public ExitCode write(Supplier<Optional<Scenario>> scenario, Console console) {
-        if (output.isEmpty()) {
+    public ExitCode write(Supplier<Optional<Scenario>> scenarioSupplier, Console console) {
+        if (outputFile.isEmpty()) {
             return ExitCode.OK;
         }
-        var file = output.get().path();
-        var text = scenario.get().map(Scenario::text);
-        if (text.isEmpty()) {
+        var file = outputFile.get().path();
+        var scenarioText = scenarioSupplier.get().map(Scenario::toText);
+        if (scenarioText.isEmpty()) {
             console.printErr("There is no scenario to write, so %s is unchanged.".formatted(file));
             return ExitCode.OK;
         }
         try {
-            output.get().write(FileChecksum.inRemark(text.get()));
+            outputFile.get().write(FileChecksum.appendAsHashComment(scenarioText.get()));
         } catch (IOException e) {
             console.printErr(
                     "The scenario could not be written to %s: %s"
-                            .formatted(file, Failure.message(e)));
+                            .formatted(file, CommandFailure.messageOf(e)));
             return ExitCode.SYSTEM;
         }
         console.printErr(
@@ -54,25 +55,25 @@ public record ScenarioFile(Optional<OutputFile> output) {
     /// Converts a verdict's counterexample to a scenario that ends by asserting the violation.
     ///
     /// @param rerunCommand a command line that reproduces the counterexample
-    public static Optional<Scenario> of(
+    public static Optional<Scenario> counterexampleScenario(
             LoadedModel loadedModel, Verdict verdict, String rerunCommand) {
         return switch (verdict) {
-            case Verdict.Violated violated ->
+            case Verdict.Violated violation ->
                     Optional.of(
-                            scenario(
+                            buildScenario(
                                     loadedModel,
-                                    violated.trace(),
-                                    "Counterexample to %s".formatted(violated.property()),
+                                    violation.trace(),
+                                    "Counterexample to %s".formatted(violation.property()),
                                     rerunCommand,
-                                    new Assertion.Violates(violated.property())));
+                                    new Assertion.ViolatesClaim(violation.property())));
             case Verdict.Deadlock(var trace) ->
                     Optional.of(
-                            scenario(
+                            buildScenario(
                                     loadedModel,
                                     trace,
                                     "An execution that ends in deadlock",
                                     rerunCommand,
-                                    new Assertion.Stuck()));
+                                    new Assertion.Deadlocked()));
             case Verdict.Failed _,
                     Verdict.Holds _,
                     Verdict.HoldsWithin _,
@@ -83,14 +84,15 @@ public record ScenarioFile(Optional<OutputFile> output) {
         };
     }
 
-    private static Scenario scenario(
+    private static Scenario buildScenario(
             LoadedModel loadedModel,
             Trace trace,
             String title,
             String rerunCommand,
             Assertion finalAssertion) {
         var description = "Found by " + rerunCommand;
-        return Scenario.of(title, description, loadedModel.spec(), loadedModel.instance(), trace)
-                .and(new Line.Check(0, finalAssertion));
+        return Scenario.fromTrace(
+                        title, description, loadedModel.modelName(), loadedModel.instance(), trace)
+                .withLineAppended(new ScenarioLine.CheckLine(0, finalAssertion));
     }
 }

@@ -2,26 +2,30 @@ package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltIn;
+import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltInScenario;
 import dev.ironwright.launcher.json.Json;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Formats the list of built-in scenarios, grouped by model, as text or JSON.
-record ScenarioList(List<BuiltIn> all) {
+record ScenarioList(List<BuiltInScenario> builtInScenarios) {
 
     List<String> lines(AnsiStyle style) {
         var lines = new ArrayList<String>();
-        int width = all.stream().mapToInt(each -> each.name().length()).max().orElse(0);
-        var model = "";
-        for (var each : all) {
-            if (!each.model().equals(model)) {
-                model = each.model();
-                lines.add(style.strong(model));
+        int nameWidth =
+                builtInScenarios.stream()
+                        .mapToInt(scenario -> scenario.name().length())
+                        .max()
+                        .orElse(0);
+        var currentModelName = "";
+        for (var scenario : builtInScenarios) {
+            if (!scenario.modelName().equals(currentModelName)) {
+                currentModelName = scenario.modelName();
+                lines.add(style.bold(currentModelName));
             }
-            var head = "    " + LineWrapper.padded(each.name(), width) + "  ";
-            lines.addAll(LineWrapper.fold(head, "", List.of(style.faint(each.title()))));
+            var nameColumn = "    " + LineWrapper.padRight(scenario.name(), nameWidth) + "  ";
+            lines.addAll(LineWrapper.wrap(nameColumn, "", List.of(style.dim(scenario.title()))));
         }
         lines.add("");
         lines.add(
@@ -30,12 +34,14 @@ record ScenarioList(List<BuiltIn> all) {
         return lines;
     }
 
-    String json() {
-        var entries = all.stream().map(it -> new EntryJson(it.model(), it.name(), it.title()));
-        return Json.write(new ScenariosJson(entries.toList()));
+    String toJson() {
+        var entries =
+                builtInScenarios.stream()
+                        .map(it -> new ScenarioEntryJson(it.modelName(), it.name(), it.title()));
+        return Json.serialize(new ScenariosJson(entries.toList()));
     }
 
-    record ScenariosJson(List<EntryJson> scenarios) {}
+    record ScenariosJson(List<ScenarioEntryJson> scenarios) {}
 
-    record EntryJson(String model, String name, String title) {}
+    record ScenarioEntryJson(String model, String name, String title) {}
 }

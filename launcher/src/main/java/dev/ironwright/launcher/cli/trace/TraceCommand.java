@@ -2,22 +2,22 @@ package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
-import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.internal.source.InputFile;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -32,19 +32,19 @@ import java.util.Optional;
 public final class TraceCommand implements Command {
 
     @Override
-    public CommandSpec spec() {
-        return Options.spec(
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
                         "Prints a saved trace and checks that the model allows each"
                                 + " of its steps.",
-                        Options.list(
-                                Options.set(),
-                                Options.network(),
-                                Options.flag(
+                        OptionSpecs.listOf(
+                                OptionSpecs.setBoundOption(),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.flagOption(
                                         "--no-replay",
                                         "prints the trace without checking it against a model"),
-                                SaveAs.option(),
-                                SaveAs.pictureOption(),
-                                SaveAs.historyOption(),
+                                TraceExport.saveAsOption(),
+                                TraceExport.pictureOption(),
+                                TraceExport.historyOption(),
                                 OutputFile.forceOption()),
                         List.of(
                                 "trace bug.itf.json",
@@ -53,100 +53,114 @@ public final class TraceCommand implements Command {
                                 "trace bug.itf.json --picture 4 --save-as state4.svg",
                                 "trace bug.itf.json MyProtocol.java --set acceptors=3"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 0, "1", "FILE.itf.json", "a trace that check --trace wrote"))
                 .addPositional(
-                        Options.parameter(
+                        OptionSpecs.positionalParameter(
                                 1,
                                 "0..1",
-                                Options.MODEL,
+                                OptionSpecs.MODEL_LABEL,
                                 "the model (default: the one named in the trace)"));
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
-        var path = options.parameter(0).orElseThrow();
-        var target = SaveAs.of(options);
-        var file = ItfFile.read(read(path));
-        console.print(header(path, file));
-        console.print(new TraceText(console.style()).lines(file.story()));
-        file.loop().ifPresent(loopStart -> console.print(describeLoop(loopStart, file.story())));
+        var path = options.positionalArgument(0).orElseThrow();
+        var traceExport = TraceExport.of(options);
+        var itfFile = ItfFile.read(readTraceText(path));
+        console.print(headerLines(path, itfFile));
+        console.print(new TraceText(console.outStyle()).formatLines(itfFile.trace()));
+        itfFile.loopStartIndex()
+                .ifPresent(loopStartIndex ->
+                        console.print(describeLoop(loopStartIndex, itfFile.trace())));
         console.print("");
         console.out().flush();
-        var modelName = options.parameter(1).or(() -> modelOf(path, file));
-        if (options.has("--no-replay")) {
+        var modelName = options.positionalArgument(1).or(() -> resolveModelName(path, itfFile));
+        if (options.hasOption("--no-replay")) {
             return ExitCode.OK;
         }
         if (modelName.isEmpty()) {
             console.print(
                     "Not replayed: the file names no model. Specify one after the file name.");
-            return target.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
+            return traceExport.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
         }
-        return replay(choice(modelName.get(), file, options), file, target, console);
+        return replay(
+                modelChoice(modelName.get(), itfFile, options), itfFile, traceExport, console);
     }
 
     /// Reads a stored trace or event log.
-    static String read(String path) {
+    static String readTraceText(String path) {
         try {
-            return InputFile.TRACE.read(Path.of(path));
+            return InputFileKind.TRACE.read(Path.of(path));
         } catch (NoSuchFileException _) {
-            throw Failure.refused(
+            throw CommandFailure.usageError(
                     "no such file: " + path,
                     "Create a trace with ./ironwright check MODEL --trace" + " FILE.itf.json.");
         } catch (IOException e) {
-            throw Failure.refused("cannot read %s: %s".formatted(path, e.getMessage()));
+            throw CommandFailure.usageError("cannot read %s: %s".formatted(path, e.getMessage()));
         }
     }
 
     /// Describes the cycle of a lasso-shaped trace.
-    private static String describeLoop(int loopStart, TraceTree trace) {
+    private static String describeLoop(int loopStartIndex, TraceTree trace) {
         var loopStartState =
-                loopStart == 0 ? trace.initial() : trace.later().get(loopStart - 1).after();
-        var lastState = trace.later().isEmpty() ? trace.initial() : trace.later().getLast().after();
+                loopStartIndex == 0
+                        ? trace.initialState()
+                        : trace.steps().get(loopStartIndex - 1).stateAfter();
+        var lastState =
+                trace.steps().isEmpty()
+                        ? trace.initialState()
+                        : trace.steps().getLast().stateAfter();
         boolean endsAtLoopStart =
-                lastState.equals(loopStartState) && loopStart < trace.length() - 1;
+                lastState.equals(loopStartState) && loopStartIndex < trace.stateCount() - 1;
         return "The trace loops forever: %s state %d%s."
                 .formatted(
                         endsAtLoopStart ? "the last state is" : "after the last state comes",
-                        loopStart + 1,
+                        loopStartIndex + 1,
                         endsAtLoopStart ? " again" : "");
     }
 
-    private static List<String> header(String path, ItfFile file) {
-        var details = new ArrayList<String>();
-        file.model().ifPresent(details::add);
-        file.settings().forEach((name, value) -> details.add(name + "=" + value));
-        file.verdict().ifPresent(details::add);
-        details.add(Words.count(file.story().length(), "state"));
-        return LineWrapper.fold(path + ": ", " · ", details);
+    private static List<String> headerLines(String path, ItfFile itfFile) {
+        var headerDetails = new ArrayList<String>();
+        itfFile.modelName().ifPresent(headerDetails::add);
+        itfFile.boundSettings().forEach((name, value) -> headerDetails.add(name + "=" + value));
+        itfFile.recordedVerdict().ifPresent(headerDetails::add);
+        headerDetails.add(TextFormat.formatCount(itfFile.trace().stateCount(), "state"));
+        return LineWrapper.wrap(path + ": ", " · ", headerDetails);
     }
 
     /// Returns the model that a trace names, which may be relative to the trace file.
-    static Optional<String> modelOf(String path, ItfFile file) {
-        return file.model().map(spec -> ModelPlace.beside(Path.of(path), spec));
+    static Optional<String> resolveModelName(String path, ItfFile itfFile) {
+        return itfFile.modelName().map(modelName -> ModelPlace.beside(Path.of(path), modelName));
     }
 
-    public static ModelChoice choice(String modelName, ItfFile file, ParsedOptions options) {
+    public static ModelChoice modelChoice(
+            String modelName, ItfFile itfFile, ParsedOptions options) {
         return new ModelChoice(
                 modelName,
-                options.settings("--set"),
-                file.settings(),
+                options.nameValuePairs("--set"),
+                itfFile.boundSettings(),
                 List.of(),
-                options.network("--network").or(() -> file.foundOver()),
-                options.has(ClassPathOption.NAME) ? ClassPathOption.of(options) : file.classPath());
+                options.networkOverride("--network").or(() -> itfFile.recordedNetwork()),
+                options.hasOption(ClassPathOption.NAME)
+                        ? ClassPathOption.parseEntries(options)
+                        : itfFile.classPath());
     }
 
     private static ExitCode replay(
-            ModelChoice choice, ItfFile file, Optional<SaveAs> target, Console console)
+            ModelChoice modelChoice,
+            ItfFile itfFile,
+            Optional<TraceExport> traceExport,
+            Console console)
             throws IOException {
-        var loadedModel = choice.load();
-        var result = new ItfReplay(loadedModel.instance()).follow(file.story());
+        var loadedModel = modelChoice.load();
+        var replayResult = new ItfReplay(loadedModel.instance()).replay(itfFile.trace());
         console.print(
-                new ReplayText(choice.spec(), loadedModel.instance(), console.style())
-                        .lines(result));
-        if (result instanceof ItfReplay.Answer.Accepted(var trace)) {
-            if (target.isPresent()) {
-                target.get().write(file, trace, loadedModel.instance(), console);
+                new ReplayText(modelChoice.modelName(), loadedModel.instance(), console.outStyle())
+                        .lines(replayResult));
+        if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
+            if (traceExport.isPresent()) {
+                traceExport.get().write(itfFile, trace, loadedModel.instance(), console);
             }
             return ExitCode.OK;
         }

@@ -2,7 +2,7 @@ package dev.ironwright.launcher.cli.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.launcher.cli.Commands;
+import dev.ironwright.launcher.cli.CommandDispatcher;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 
 import org.junit.jupiter.api.Test;
@@ -23,8 +23,8 @@ class CheckpointArgumentsTest {
     @TempDir private Path folder;
 
     private static List<String> savedArguments(String... words) {
-        var line = new CommandLine(Commands.specOf("check"));
-        return CheckpointArguments.savedArguments(new ParsedOptions(line.parseArgs(words)));
+        var line = new CommandLine(CommandDispatcher.commandSpecOf("check"));
+        return CheckpointArguments.argumentsToSave(new ParsedOptions(line.parseArgs(words)));
     }
 
     @Test
@@ -56,11 +56,11 @@ class CheckpointArgumentsTest {
         var newOptions = Map.of("--workers", List.of("2"));
         assertEquals(
                 List.of("lock", "--exact", "--workers", "2"),
-                CheckpointArguments.savedArguments(
+                CheckpointArguments.argumentsToResume(
                         List.of(folderNamedLikeBuiltIn, "--exact"), LOCK, newOptions));
         assertEquals(
                 List.of(folderNamedLikeBuiltIn),
-                CheckpointArguments.savedArguments(
+                CheckpointArguments.argumentsToResume(
                         List.of(folderNamedLikeBuiltIn), "Lock", Map.of()));
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.protocols.internal.Installation;
 
 import org.junit.jupiter.api.Test;
@@ -23,17 +23,17 @@ class PackagedSparkTest {
     void installedDistributionRunsItsOwnJarOnTheUsersSpark() throws IOException {
         var spark = Files.createDirectories(folder.resolve("spark/jars")).getParent();
         assertEquals(spark, find(Map.of("SPARK_HOME", spark.toString())));
-        assertEquals(folder.resolve("app/spark/ironwright-cluster.jar"), packaged().jar());
+        assertEquals(folder.resolve("app/spark/ironwright-cluster.jar"), packaged().clusterJar());
     }
 
     @Test
     void missingSparkInstallationIsExplained() {
-        var missingHomeError = assertThrows(Failure.class, () -> find(Map.of()));
+        var missingHomeError = assertThrows(CommandFailure.class, () -> find(Map.of()));
         assertTrue(
                 missingHomeError.getMessage().endsWith("SPARK_HOME is not set"),
                 missingHomeError::getMessage);
         var invalidHomeError =
-                assertThrows(Failure.class, () -> find(Map.of("SPARK_HOME", "" + folder)));
+                assertThrows(CommandFailure.class, () -> find(Map.of("SPARK_HOME", "" + folder)));
         assertTrue(
                 invalidHomeError.getMessage().endsWith("no jars folder: " + folder),
                 invalidHomeError::getMessage);
@@ -44,6 +44,6 @@ class PackagedSparkTest {
     }
 
     private Path find(Map<String, String> environment) {
-        return packaged().home(environment);
+        return packaged().sparkHome(environment);
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.launcher.cli.Commands;
+import dev.ironwright.launcher.cli.CommandDispatcher;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Test;
@@ -26,14 +26,14 @@ class ParsedOptionsTest {
     void parsesDurations(String text, long millis) {
         assertEquals(
                 Optional.of(Duration.ofMillis(millis)),
-                parseOptions("check", "lock", "--max-time", text).time("--max-time"));
+                parseOptions("check", "lock", "--max-time", text).durationValue("--max-time"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"60", "0s", "-1s", "1d", "s", "1.5s", "99999999999s"})
     void rejectsMalformedDurations(String text) {
         var options = parseOptions("check", "lock", "--max-time=" + text);
-        var thrown = assertThrows(OptionException.class, () -> options.time("--max-time"));
+        var thrown = assertThrows(OptionException.class, () -> options.durationValue("--max-time"));
         assertTrue(thrown.getMessage().contains("--max-time: " + text), thrown.getMessage());
     }
 
@@ -41,14 +41,14 @@ class ParsedOptionsTest {
     void lastOfRepeatedSettingsWins() {
         var options =
                 parseOptions("check", "x", "--set", "ids=3,1,2", "--set=n=1", "--set", "n=a=b");
-        assertEquals(Map.of("ids", "3,1,2", "n", "a=b"), options.settings("--set"));
+        assertEquals(Map.of("ids", "3,1,2", "n", "a=b"), options.nameValuePairs("--set"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-3", "many", "99999999999"})
     void rejectsMalformedCounts(String text) {
         var options = parseOptions("check", "x", "--workers=" + text);
-        assertThrows(OptionException.class, () -> options.number("--workers"));
+        assertThrows(OptionException.class, () -> options.positiveInt("--workers"));
     }
 
     @Test
@@ -62,20 +62,22 @@ class ParsedOptionsTest {
     @Test
     void omittedOptionsAreEmpty() {
         var options = parseOptions("check", "x");
-        assertEquals(Optional.empty(), options.text("--trace"));
-        assertEquals(Optional.empty(), options.network("--network"));
-        assertEquals(Format.TEXT, options.format());
-        assertEquals(Map.of(), options.settings("--set"));
+        assertEquals(Optional.empty(), options.stringValue("--trace"));
+        assertEquals(Optional.empty(), options.networkOverride("--network"));
+        assertEquals(OutputFormat.TEXT, options.outputFormat());
+        assertEquals(Map.of(), options.nameValuePairs("--set"));
     }
 
     @Test
     void parsesNetworkNames() {
         assertEquals(
                 Optional.of(Network.UNORDERED_LOSSY),
-                parseOptions("check", "x", "--network", "unordered-lossy").network("--network"));
+                parseOptions("check", "x", "--network", "unordered-lossy")
+                        .networkOverride("--network"));
     }
 
     private static ParsedOptions parseOptions(String command, String... arguments) {
-        return new ParsedOptions(new CommandLine(Commands.specOf(command)).parseArgs(arguments));
+        return new ParsedOptions(
+                new CommandLine(CommandDispatcher.commandSpecOf(command)).parseArgs(arguments));
     }
 }

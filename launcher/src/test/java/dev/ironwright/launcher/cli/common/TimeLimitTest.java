@@ -29,7 +29,7 @@ class TimeLimitTest {
 
     @Test
     void returnsTheResultOfATaskThatFinishesInTime() {
-        assertEquals(Optional.of(7), new TimeLimit(LONG, control).wait("test", () -> 7));
+        assertEquals(Optional.of(7), new TimeLimit(LONG, control).runWithinLimit("test", () -> 7));
     }
 
     @Test
@@ -37,7 +37,7 @@ class TimeLimitTest {
         var limit = new TimeLimit(LONG, control);
         assertEquals(
                 Optional.empty(),
-                limit.wait(
+                limit.runWithinLimit(
                         "test",
                         () -> {
                             control.stop();
@@ -48,26 +48,26 @@ class TimeLimitTest {
     @Test
     void expiredTimeLimitAbandonsTheTask() {
         var limit = new TimeLimit(Duration.ofMillis(20), control);
-        assertEquals(Optional.empty(), limit.wait("test", this::hang));
+        assertEquals(Optional.empty(), limit.runWithinLimit("test", this::hang));
     }
 
     @Test
     void loadTimeoutIsReportedAsADistinctFailure() {
         var limit = new TimeLimit(Duration.ofMillis(20));
-        var thrown = assertThrows(Failure.class, () -> limit.load(this::hang));
-        assertEquals(ExitCode.LIMIT, thrown.exit());
+        var thrown = assertThrows(CommandFailure.class, () -> limit.loadWithinLimit(this::hang));
+        assertEquals(ExitCode.LIMIT, thrown.exitCode());
     }
 
     @Test
     void exceptionOfTheTaskIsRethrown() {
         var limit = new TimeLimit(LONG, control);
         assertThrows(
-                Failure.class,
+                CommandFailure.class,
                 () ->
-                        limit.wait(
+                        limit.runWithinLimit(
                                 "test",
                                 () -> {
-                                    throw Failure.refused("no such model");
+                                    throw CommandFailure.usageError("no such model");
                                 }));
     }
 }

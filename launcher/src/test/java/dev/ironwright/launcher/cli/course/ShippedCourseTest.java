@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.grading.Lab;
+import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.grading.CourseLab;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,16 +23,16 @@ class ShippedCourseTest {
 
     @Test
     void onlyBundledLabNamesResolveToTheInstallationFolder() {
-        assertEquals(ROOT.resolve("course/lock"), course.resolve(Path.of("course/lock")));
+        assertEquals(ROOT.resolve("course/lock"), course.resolveLab(Path.of("course/lock")));
         for (var unshippedPath : List.of("course/none", "docs", ".", "course/../docs")) {
-            assertEquals(Path.of(unshippedPath), course.resolve(Path.of(unshippedPath)));
+            assertEquals(Path.of(unshippedPath), course.resolveLab(Path.of(unshippedPath)));
         }
     }
 
     @Test
     void copiedCourseIncludesTheLabsAndTheirLinkedPages(@TempDir Path folder) throws IOException {
         course.copyTo(folder);
-        assertEquals(100, Lab.read(folder.resolve("course/lock")).points());
+        assertEquals(100, CourseLab.read(folder.resolve("course/lock")).totalPoints());
         for (var page : List.of("docs/language.md", "docs/window.png", "samples/README.md")) {
             assertEquals(-1, Files.mismatch(ROOT.resolve(page), folder.resolve(page)), page);
         }
@@ -42,8 +42,8 @@ class ShippedCourseTest {
     void copyingTheCourseOverwritesNoFile(@TempDir Path folder) throws IOException {
         var userFile = Files.createDirectories(folder.resolve("docs")).resolve("window.md");
         Files.writeString(userFile, "mine");
-        assertThrows(Failure.class, () -> course.copyTo(folder));
-        assertThrows(Failure.class, () -> course.copyTo(userFile));
+        assertThrows(CommandFailure.class, () -> course.copyTo(folder));
+        assertThrows(CommandFailure.class, () -> course.copyTo(userFile));
         assertEquals("mine", Files.readString(userFile));
         assertArrayEquals(new String[] {"docs"}, folder.toFile().list());
     }

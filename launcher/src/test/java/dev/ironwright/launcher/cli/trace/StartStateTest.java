@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.CommandFailure;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class StartStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"x.itf.json:-1", "x.itf.json:99999999999"})
     void invalidStateNumberIsRejected(String text) {
-        var thrown = assertThrows(Failure.class, () -> StartState.parse(text));
+        var thrown = assertThrows(CommandFailure.class, () -> StartState.parse(text));
         assertTrue(thrown.getMessage().contains("numbered from 1"), thrown.getMessage());
     }
 }

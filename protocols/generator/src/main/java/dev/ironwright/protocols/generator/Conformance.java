@@ -44,9 +44,11 @@ public sealed interface Conformance {
     /// @param messages distinct messages that were encoded and decoded
     record Counts(long starts, long cells, long messages) {
 
-        Counts and(Counts other) {
+        Counts plus(Counts otherCounts) {
             return new Counts(
-                    starts + other.starts, cells + other.cells, messages + other.messages);
+                    starts + otherCounts.starts,
+                    cells + otherCounts.cells,
+                    messages + otherCounts.messages);
         }
     }
 
@@ -58,11 +60,11 @@ public sealed interface Conformance {
     record Mismatch(String where, String expected, String got) {}
 
     /// Returns this result with the counts of earlier comparisons added.
-    default Conformance after(Counts before) {
+    default Conformance after(Counts earlierCounts) {
         return switch (this) {
-            case Same(var counts) -> new Same(counts.and(before));
-            case Different(var counts, var differing, var first) ->
-                    new Different(counts.and(before), differing, first);
+            case Same(var counts) -> new Same(counts.plus(earlierCounts));
+            case Different(var counts, var mismatchCount, var firstMismatches) ->
+                    new Different(counts.plus(earlierCounts), mismatchCount, firstMismatches);
             case Uncompilable _ -> this;
         };
     }
@@ -79,15 +81,19 @@ public sealed interface Conformance {
     /// reach the same states and send the same packets. Packet order matters on ordered
     /// networks. Every message sent must also round-trip through the codec.
     static Conformance check(
-            Loaded loadedModel, GeneratedProject project, Iterable<Cell> cells, Instance instance) {
-        return check(loadedModel, project, List.of(new Reached(instance, cells)));
+            Loaded loadedModel,
+            GeneratedProject project,
+            Iterable<Cell> actionResults,
+            Instance instance) {
+        return check(loadedModel, project, List.of(new Reached(instance, actionResults)));
     }
 
     /// A model with fixed bounds, and the action evaluations recorded while checking it.
     record Reached(Instance instance, Iterable<Cell> cells) {}
 
     /// Compiles the project once and tests several instances, stopping at the first that fails.
-    static Conformance check(Loaded loadedModel, GeneratedProject project, List<Reached> reached) {
+    static Conformance check(
+            Loaded loadedModel, GeneratedProject project, List<Reached> checkedInstances) {
         var compilation = InMemory.compile(project.sources());
         if (!compilation.errors().isEmpty()) {
             return new Uncompilable(
@@ -96,18 +102,19 @@ public sealed interface Conformance {
         var loader =
                 new MemoryLoader(
                         compilation.classes(), loadedModel.model().type().getClassLoader());
-        var total = new Counts(0, 0, 0);
-        for (var each : reached) {
-            var comparison = new Comparison(project.target(loader), each.instance());
+        var totalCounts = new Counts(0, 0, 0);
+        for (var checkedInstance : checkedInstances) {
+            var comparison =
+                    new Comparison(project.conformanceTarget(loader), checkedInstance.instance());
             comparison.compareStarts();
-            each.cells().forEach(comparison::compare);
-            var result = of(comparison).after(total);
-            if (!(result instanceof Same same)) {
-                return result;
+            checkedInstance.cells().forEach(comparison::compare);
+            var instanceResult = of(comparison).after(totalCounts);
+            if (!(instanceResult instanceof Same passingResult)) {
+                return instanceResult;
             }
-            total = same.counts();
+            totalCounts = passingResult.counts();
         }
-        return new Same(total);
+        return new Same(totalCounts);
     }
 
     private static Conformance of(Comparison comparison) {
@@ -119,10 +126,14 @@ public sealed interface Conformance {
         if (comparison.mismatchCount() == 0) {
             return new Same(counts);
         }
-        var first =
+        var firstMismatches =
                 comparison.reportedDifferences().stream()
-                        .map(each -> new Mismatch(each.where(), each.expected(), each.got()))
+                        .map(difference ->
+                                new Mismatch(
+                                        difference.where(),
+                                        difference.expected(),
+                                        difference.got()))
                         .toList();
-        return new Different(counts, comparison.mismatchCount(), first);
+        return new Different(counts, comparison.mismatchCount(), firstMismatches);
     }
 }

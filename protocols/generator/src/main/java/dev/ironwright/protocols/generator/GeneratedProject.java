@@ -65,18 +65,25 @@ public record GeneratedProject(
     }
 
     /// Describes the compiled project for conformance testing.
-    Target target(ClassLoader loader) {
+    Target conformanceTarget(ClassLoader loader) {
         var basePackage = hosts.values().iterator().next();
         basePackage = basePackage.substring(0, basePackage.lastIndexOf('.'));
-        var methods = new HashMap<String, String>();
-        actions.forEach((name, method) -> methods.put(name, method.method()));
-        var codec =
+        var methodNamesByAction = new HashMap<String, String>();
+        actions.forEach((actionName, actionMethod) ->
+                methodNamesByAction.put(actionName, actionMethod.method()));
+        var codecClassName =
                 files.stream()
                         .filter(file -> file.path().startsWith("src/main/java/"))
                         .filter(file -> file.path().endsWith("Codec.java"))
                         .map(GeneratedProject::className)
                         .findFirst();
-        return new Target(loader, basePackage + ".runtime", hosts, methods, types, codec);
+        return new Target(
+                loader,
+                basePackage + ".runtime",
+                hosts,
+                methodNamesByAction,
+                types,
+                codecClassName);
     }
 
     /// Returns a copy whose README reports the given check.
@@ -87,7 +94,8 @@ public record GeneratedProject(
                                 file.path().equals("README.md")
                                         ? new GeneratedFile(
                                                 file.path(),
-                                                ProjectText.withEvidence(file.text(), evidence))
+                                                ProjectConverter.withEvidence(
+                                                        file.text(), evidence))
                                         : file)
                         .toList();
         return new GeneratedProject(name, updatedFiles, actions, hosts, types);
@@ -99,7 +107,7 @@ public record GeneratedProject(
             return this;
         }
         var allFiles = new ArrayList<>(files);
-        allFiles.addAll(RuntimeSources.files());
+        allFiles.addAll(RuntimeSources.readAll());
         return new GeneratedProject(name, allFiles, actions, hosts, types);
     }
 
@@ -107,7 +115,7 @@ public record GeneratedProject(
     /// previously generated.
     public static boolean acceptsFolder(Path folder) {
         try {
-            return new ProjectWriter(folder).isAvailable();
+            return new ProjectWriter(folder).isFolderUsable();
         } catch (IOException _) {
             return false;
         }
@@ -123,8 +131,8 @@ public record GeneratedProject(
     }
 
     /// Like [#writeTo(Path)], but preserves the given edited files.
-    public void writeTo(Path folder, HandWritten handWritten) {
-        new ProjectWriter(folder).write(files, handWritten.changed().keySet());
+    public void writeTo(Path folder, HandWritten handWrittenFiles) {
+        new ProjectWriter(folder).write(files, handWrittenFiles.changed().keySet());
     }
 
     /// Writes the project to a folder, overwriting files with the same paths and keeping
@@ -132,6 +140,6 @@ public record GeneratedProject(
     ///
     /// @throws GenerationException if writing fails
     public void replaceIn(Path folder) {
-        new ProjectWriter(folder).replace(files);
+        new ProjectWriter(folder).overwriteFiles(files);
     }
 }

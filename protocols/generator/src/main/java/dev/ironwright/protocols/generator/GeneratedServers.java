@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// @param places the class folders, in class path order
 public record GeneratedServers(HostCode code, List<Path> places) {
 
-    private static final String RESOURCES = "src/main/resources/";
+    private static final String RESOURCES_PREFIX = "src/main/resources/";
 
     public GeneratedServers {
         places = List.copyOf(places);
@@ -34,7 +34,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
 
     /// Returns the command that starts a server. Append `--host NAME --config FILE`.
     public List<String> command() {
-        var path =
+        var classPath =
                 Stream.concat(
                                 places.stream()
                                         .map(classFolder ->
@@ -43,7 +43,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                         .toList();
         return JavaCommand.of(
                 List.of("-XX:+UseSerialGC"),
-                path,
+                classPath,
                 Server.class.getName(),
                 List.of(code.getClass().getName()));
     }
@@ -51,33 +51,41 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     /// Returns these servers with a custom implementation of the protocol's extension
     /// interface.
     ///
-    /// @param source a Java file with exactly one implementation
-    /// @param cache the folder under which the compiled classes are stored
+    /// @param sourceFile a Java file with exactly one implementation
+    /// @param cacheFolder the folder under which the compiled classes are stored
     /// @throws GenerationException if the file does not compile or has no suitable class
-    public GeneratedServers with(Path source, Path cache) throws IOException {
-        var customClass = CustomClass.of(code.protocol(), places, source);
-        var classes = cache.resolve("custom-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
-        customClass.writeTo(classes);
-        var allFolders = Stream.concat(Stream.of(classes), places.stream()).toList();
-        return new GeneratedServers(instantiate(allFolders, code.getClass().getName()), allFolders);
+    public GeneratedServers with(Path sourceFile, Path cacheFolder) throws IOException {
+        var customClass = CustomExtensionClass.compile(code.protocol(), places, sourceFile);
+        var classOutputFolder =
+                cacheFolder.resolve(
+                        "custom-" + UUID.nameUUIDFromBytes(Files.readAllBytes(sourceFile)));
+        customClass.writeTo(classOutputFolder);
+        var classFolders = Stream.concat(Stream.of(classOutputFolder), places.stream()).toList();
+        return new GeneratedServers(
+                instantiateHostCode(classFolders, code.getClass().getName()), classFolders);
     }
 
     /// Adds a custom class to the model, as [#with] does to the servers.
     ///
     /// @throws GenerationException if the file does not compile or has no suitable class
-    public Loaded extend(Loaded model, Path source, Path cache) throws IOException {
-        var customClass = CustomClass.of(code.protocol(), places, source);
-        var classes = cache.resolve("model-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
-        customClass.recompileForModel(model.model().type(), source).writeTo(classes);
-        return Loader.extended(model, classes);
+    public Loaded extend(Loaded compiledModel, Path sourceFile, Path cacheFolder)
+            throws IOException {
+        var customClass = CustomExtensionClass.compile(code.protocol(), places, sourceFile);
+        var classOutputFolder =
+                cacheFolder.resolve(
+                        "model-" + UUID.nameUUIDFromBytes(Files.readAllBytes(sourceFile)));
+        customClass
+                .recompileForModel(compiledModel.model().type(), sourceFile)
+                .writeTo(classOutputFolder);
+        return Loader.extended(compiledModel, classOutputFolder);
     }
 
     /// Compiles the project into the given folder.
     ///
     /// @throws GenerationException if the protocol cannot run as a server
-    public static GeneratedServers compile(GeneratedProject project, Path classes)
+    public static GeneratedServers compile(GeneratedProject project, Path classOutputFolder)
             throws IOException {
-        var name =
+        var serverClassName =
                 project.server()
                         .orElseThrow(() ->
                                 new GenerationException(
@@ -93,61 +101,73 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                                             + " errors: %s")
                                     .formatted(project.name(), compilation.errors()));
         }
-        for (var each : compilation.classes().entrySet()) {
-            var file = classes.resolve(each.getKey().replace('.', '/') + ".class");
-            CustomClass.writeAtomically(file, each.getValue());
+        for (var outputFile : compilation.classes().entrySet()) {
+            var file = classOutputFolder.resolve(outputFile.getKey().replace('.', '/') + ".class");
+            CustomExtensionClass.writeAtomically(file, outputFile.getValue());
         }
-        for (var each : project.files()) {
-            if (each.path().startsWith(RESOURCES)) {
-                var file = classes.resolve(each.path().substring(RESOURCES.length()));
-                CustomClass.writeAtomically(file, each.text().getBytes(UTF_8));
+        for (var outputFile : project.files()) {
+            if (outputFile.path().startsWith(RESOURCES_PREFIX)) {
+                var file =
+                        classOutputFolder.resolve(
+                                outputFile.path().substring(RESOURCES_PREFIX.length()));
+                CustomExtensionClass.writeAtomically(file, outputFile.text().getBytes(UTF_8));
             }
         }
-        return new GeneratedServers(instantiate(List.of(classes), name), List.of(classes));
+        return new GeneratedServers(
+                instantiateHostCode(List.of(classOutputFolder), serverClassName),
+                List.of(classOutputFolder));
     }
 
     /// Generates and compiles a model's servers, or reuses a cached build.
     ///
-    /// @param cache the cache folder for all models; its contents are rebuilt if deleted
+    /// @param cacheFolder the cache folder for all models; its contents are rebuilt if deleted
     /// @throws GenerationException if the protocol cannot be generated or cannot run as a
     ///   server
-    public static GeneratedServers cached(Loaded loadedModel, Path cache) throws IOException {
-        var name = loadedModel.name().replaceAll("[^\\w-]", "-") + "-" + CacheKey.of(loadedModel);
-        var folder = cache.resolve(name);
-        var marker = folder.resolve("server");
-        if (Files.exists(marker)) {
-            var server = Files.readString(marker);
-            return new GeneratedServers(instantiate(List.of(folder), server), List.of(folder));
+    public static GeneratedServers cached(Loaded compiledModel, Path cacheFolder)
+            throws IOException {
+        var cacheEntryName =
+                compiledModel.name().replaceAll("[^\\w-]", "-")
+                        + "-"
+                        + GeneratedCodeCacheKey.of(compiledModel);
+        var buildFolder = cacheFolder.resolve(cacheEntryName);
+        var completionMarker = buildFolder.resolve("server");
+        if (Files.exists(completionMarker)) {
+            var serverClassName = Files.readString(completionMarker);
+            return new GeneratedServers(
+                    instantiateHostCode(List.of(buildFolder), serverClassName),
+                    List.of(buildFolder));
         }
-        var project = Generator.generate(loadedModel);
-        var servers = compile(project, folder);
+        var project = Generator.generate(compiledModel);
+        var servers = compile(project, buildFolder);
         // Write the marker last, so that other processes never use an incomplete build.
-        CustomClass.writeAtomically(marker, project.server().orElseThrow().getBytes(UTF_8));
+        CustomExtensionClass.writeAtomically(
+                completionMarker, project.server().orElseThrow().getBytes(UTF_8));
         return servers;
     }
 
     /// Returns the default cache folder, honoring `XDG_CACHE_HOME` in the given environment.
     public static Path cache(Map<String, String> environment) {
-        var home = Path.of(System.getProperty("user.home"), ".cache").toString();
-        var caches = environment.getOrDefault("XDG_CACHE_HOME", home);
-        return Path.of(caches.isEmpty() ? home : caches, "ironwright", "run");
+        var defaultCacheRoot = Path.of(System.getProperty("user.home"), ".cache").toString();
+        var cacheRoot = environment.getOrDefault("XDG_CACHE_HOME", defaultCacheRoot);
+        return Path.of(cacheRoot.isEmpty() ? defaultCacheRoot : cacheRoot, "ironwright", "run");
     }
 
-    private static HostCode instantiate(List<Path> classFolders, String name) throws IOException {
+    private static HostCode instantiateHostCode(List<Path> classFolders, String serverClassName)
+            throws IOException {
         try {
-            return classLoader(classFolders)
-                    .loadClass(name)
+            return newClassLoader(classFolders)
+                    .loadClass(serverClassName)
                     .asSubclass(HostCode.class)
                     .getDeclaredConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "cannot instantiate the generated server class " + name, e);
+                    "cannot instantiate the generated server class " + serverClassName, e);
         }
     }
 
     /// Loads classes from these folders for as long as this process runs.
-    static ClassLoader classLoader(List<Path> classFolders) throws IOException {
+    static ClassLoader newClassLoader(List<Path> classFolders) throws IOException {
         var urls = new ArrayList<URL>();
         for (var classFolder : classFolders) {
             urls.add(classFolder.toUri().toURL());

@@ -32,10 +32,10 @@ import java.util.stream.Collectors;
 /// ```
 public final class Generator {
 
-    private record ModelKey(String name, List<SourceFile> files) {}
+    private record ModelKey(String modelName, List<SourceFile> sourceFiles) {}
 
     /// Recent results. Several workbench views request the same project.
-    private static final Cache<ModelKey, GeneratedProject> CACHE =
+    private static final Cache<ModelKey, GeneratedProject> PROJECT_CACHE =
             CacheBuilder.newBuilder().maximumSize(8).softValues().build();
 
     private Generator() {}
@@ -46,27 +46,32 @@ public final class Generator {
     ///
     /// @throws GenerationException if the model has no source code or uses an unsupported
     ///   feature, such as shared variables
-    public static GeneratedProject generate(Loaded loadedModel) {
-        var key = new ModelKey(loadedModel.name(), List.copyOf(loadedModel.sources().files()));
-        var cachedProject = CACHE.getIfPresent(key);
+    public static GeneratedProject generate(Loaded compiledModel) {
+        var cacheKey =
+                new ModelKey(compiledModel.name(), List.copyOf(compiledModel.sources().files()));
+        var cachedProject = PROJECT_CACHE.getIfPresent(cacheKey);
         if (cachedProject != null) {
             return cachedProject;
         }
-        var generatedProject = generate(key.name, loadedModel.model(), key.files);
-        CACHE.put(key, generatedProject);
+        var generatedProject =
+                generate(cacheKey.modelName, compiledModel.model(), cacheKey.sourceFiles);
+        PROJECT_CACHE.put(cacheKey, generatedProject);
         return generatedProject;
     }
 
-    private static GeneratedProject generate(String name, Model model, List<SourceFile> files) {
+    private static GeneratedProject generate(
+            String modelName, Model model, List<SourceFile> sourceFiles) {
         try {
             var instance = model.within(Map.of(), Optional.empty());
-            Roles.rejectSharedState(name, instance);
-            var source =
-                    ModelSource.read(model, files.stream().map(Generator::withoutFolder).toList());
-            var roles = Roles.of(source, instance);
-            return ProjectText.of(name, generateCompilableProject(name, source, roles, instance));
+            RoleCollector.rejectSharedState(modelName, instance);
+            var modelSource =
+                    ModelSource.read(
+                            model, sourceFiles.stream().map(Generator::withoutFolder).toList());
+            var roles = RoleCollector.collectRoles(modelSource, instance);
+            return ProjectConverter.toGeneratedProject(
+                    modelName, generateCompilableProject(modelName, modelSource, roles, instance));
         } catch (Ungeneratable e) {
-            throw new GenerationException(e.getMessage() + " (model " + name + ")", e);
+            throw new GenerationException(e.getMessage() + " (model " + modelName + ")", e);
         }
     }
 
@@ -79,10 +84,10 @@ public final class Generator {
     /// Generates a project that compiles. If the method generated for an action has compile
     /// errors, generates the project again with that action's source copied unchanged.
     private static Project generateCompilableProject(
-            String name, ModelSource source, List<Role> roles, Instance instance) {
+            String modelName, ModelSource modelSource, List<Role> roles, Instance instance) {
         var verbatimActions = new HashSet<String>();
         while (true) {
-            var project = Projects.of(source, roles, name, instance, verbatimActions);
+            var project = Projects.of(modelSource, roles, modelName, instance, verbatimActions);
             var errors = compileErrors(project);
             if (errors.isEmpty()) {
                 return project;
@@ -93,13 +98,13 @@ public final class Generator {
                             ("the code generated for %s cannot use libraries from"
                                             + " --class-path; add the sources that the actions and"
                                             + " states need to the model's project")
-                                    .formatted(name));
+                                    .formatted(modelName));
                 }
                 throw new GenerationException(
                         "the generated code does not compile;"
                                 + (" report this generator bug with the model %s and"
                                                 + " these errors: %s")
-                                        .formatted(name, errors));
+                                        .formatted(modelName, errors));
             }
         }
     }
@@ -127,13 +132,14 @@ public final class Generator {
     private static Set<String> actionsAt(
             Project project, Compiled.Fault error, boolean mustContainLine) {
         return project.methods().entrySet().stream()
-                .filter(entry -> error.path().equals(entry.getValue().path()))
-                .filter(entry -> !mustContainLine || containsLine(entry.getValue(), error.line()))
+                .filter(methodEntry -> error.path().equals(methodEntry.getValue().path()))
+                .filter(methodEntry ->
+                        !mustContainLine || containsLine(methodEntry.getValue(), error.line()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    private static boolean containsLine(Project.Method method, int line) {
-        return method.firstLine() <= line && line <= method.lastLine();
+    private static boolean containsLine(Project.Method method, int lineNumber) {
+        return method.firstLine() <= lineNumber && lineNumber <= method.lastLine();
     }
 }

@@ -25,7 +25,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
     /// No edited or added files.
     public static final HandWritten NONE = new HandWritten(Map.of(), Map.of());
 
-    private static final String SOURCES = "src/main/java";
+    private static final String MAIN_SOURCE_FOLDER = "src/main/java";
 
     public HandWritten {
         changed = Collections.unmodifiableMap(new LinkedHashMap<>(changed));
@@ -36,34 +36,36 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
     ///
     /// @param project the project that is about to be written to the folder
     /// @throws GenerationException if a file cannot be read
-    public static HandWritten in(Path folder, GeneratedProject project) {
-        var writer = new ProjectWriter(folder);
+    public static HandWritten in(Path projectFolder, GeneratedProject project) {
+        var writer = new ProjectWriter(projectFolder);
         var changedFiles = new LinkedHashMap<String, String>();
         var addedFiles = new LinkedHashMap<String, String>();
         try {
             for (var path : writer.editedPaths(project.files())) {
-                changedFiles.put(path, TextFile.read(folder.resolve(path)));
+                changedFiles.put(path, TextFile.read(projectFolder.resolve(path)));
             }
-            for (var path : javaFiles(folder)) {
+            for (var path : javaFilePaths(projectFolder)) {
                 if (!writer.wasGenerated(path) && project.file(path).isEmpty()) {
-                    addedFiles.put(path, TextFile.read(folder.resolve(path)));
+                    addedFiles.put(path, TextFile.read(projectFolder.resolve(path)));
                 }
             }
             return new HandWritten(changedFiles, addedFiles);
         } catch (IOException e) {
             throw new GenerationException(
-                    "cannot read the edited files in %s: %s".formatted(folder, e.getMessage()), e);
+                    "cannot read the edited files in %s: %s"
+                            .formatted(projectFolder, e.getMessage()),
+                    e);
         }
     }
 
-    private static List<String> javaFiles(Path folder) throws IOException {
-        var sources = folder.resolve(SOURCES);
-        if (!Files.isDirectory(sources)) {
+    private static List<String> javaFilePaths(Path projectFolder) throws IOException {
+        var sourceFolder = projectFolder.resolve(MAIN_SOURCE_FOLDER);
+        if (!Files.isDirectory(sourceFolder)) {
             return List.of();
         }
-        try (var files = Files.walk(sources)) {
-            return files.filter(HandWritten::isJava)
-                    .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+        try (var files = Files.walk(sourceFolder)) {
+            return files.filter(HandWritten::isJavaFile)
+                    .map(file -> projectFolder.relativize(file).toString().replace('\\', '/'))
                     .sorted()
                     .toList();
         }
@@ -71,7 +73,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
 
     /// Returns whether the path is a Java source file. Hidden files, which editors and macOS
     /// create, do not count.
-    private static boolean isJava(Path file) {
+    private static boolean isJavaFile(Path file) {
         var name = file.getFileName().toString();
         return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);
     }

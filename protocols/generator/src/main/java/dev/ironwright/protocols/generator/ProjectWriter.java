@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 
 /// Writes a generated project to a folder without overwriting the user's work. A manifest of
 /// paths and SHA-256 digests distinguishes generated files from edited and added ones.
-record ProjectWriter(Path folder) {
+record ProjectWriter(Path projectFolder) {
 
-    private static final String MANIFEST = ".ironwright-generated";
+    private static final String MANIFEST_FILE = ".ironwright-generated";
 
     /// A manifest entry: the path and digest of one generated version of a file.
-    private record Entry(String path, String digest) {
+    private record ManifestEntry(String path, String digest) {
 
-        static Entry of(GeneratedFile file) {
-            return new Entry(file.path(), ProjectWriter.digest(file.text()));
+        static ManifestEntry of(GeneratedFile file) {
+            return new ManifestEntry(file.path(), ProjectWriter.sha256Hex(file.text()));
         }
     }
 
@@ -37,14 +37,14 @@ record ProjectWriter(Path folder) {
                 keptPaths,
                 () -> {
                     var oldEntries = readManifestOrReject();
-                    var newEntries = files.stream().map(Entry::of).toList();
+                    var newEntries = files.stream().map(ManifestEntry::of).toList();
                     for (var file : files) {
                         rejectOverwritingUserFile(file, oldEntries);
                     }
                     for (var entry : oldEntries) {
                         if (!keptPaths.contains(entry.path())
                                 && isEdited(entry.path(), oldEntries, newEntries)) {
-                            throw editedFileError(folder.resolve(entry.path()));
+                            throw editedFileError(projectFolder.resolve(entry.path()));
                         }
                     }
                     return oldEntries;
@@ -52,7 +52,7 @@ record ProjectWriter(Path folder) {
     }
 
     /// Overwrites existing files unconditionally, and keeps obsolete ones.
-    void replace(List<GeneratedFile> files) {
+    void overwriteFiles(List<GeneratedFile> files) {
         write(files, Set.of(), List::of);
     }
 
@@ -60,14 +60,14 @@ record ProjectWriter(Path folder) {
     /// generated.
     List<String> editedPaths(List<GeneratedFile> files) throws IOException {
         var oldEntries = readManifest();
-        var newEntries = files.stream().map(Entry::of).toList();
-        var changedPaths = new ArrayList<String>();
+        var newEntries = files.stream().map(ManifestEntry::of).toList();
+        var editedPaths = new ArrayList<String>();
         for (var entry : newEntries) {
             if (wasGenerated(entry.path()) && isEdited(entry.path(), oldEntries, newEntries)) {
-                changedPaths.add(entry.path());
+                editedPaths.add(entry.path());
             }
         }
-        return changedPaths;
+        return editedPaths;
     }
 
     /// Returns whether the manifest lists the path, even if the file was edited or deleted.
@@ -78,26 +78,26 @@ record ProjectWriter(Path folder) {
     /// Reads the previous manifest and verifies that its files can be overwritten.
     @FunctionalInterface
     private interface ManifestLoader {
-        List<Entry> read() throws IOException;
+        List<ManifestEntry> read() throws IOException;
     }
 
     private void write(
             List<GeneratedFile> files, Set<String> keptPaths, ManifestLoader manifestLoader) {
         try {
             var oldEntries = manifestLoader.read();
-            var newEntries = files.stream().map(Entry::of).toList();
-            Files.createDirectories(folder);
+            var newEntries = files.stream().map(ManifestEntry::of).toList();
+            Files.createDirectories(projectFolder);
             // List both versions of each file, so that an interrupted write can be repeated.
             writeManifest(
                     Stream.concat(oldEntries.stream(), newEntries.stream()).distinct().toList());
             for (var file : files) {
                 if (!keptPaths.contains(file.path())) {
-                    writeAtomically(folder.resolve(file.path()), file.text());
+                    writeAtomically(projectFolder.resolve(file.path()), file.text());
                 }
             }
             for (var entry : oldEntries) {
                 if (files.stream().noneMatch(file -> file.path().equals(entry.path()))) {
-                    Files.deleteIfExists(folder.resolve(entry.path()));
+                    Files.deleteIfExists(projectFolder.resolve(entry.path()));
                 }
             }
             writeManifest(newEntries);
@@ -105,64 +105,67 @@ record ProjectWriter(Path folder) {
             throw new GenerationException(
                     ("cannot write the generated project to %s: %s; check the"
                                     + " permissions and free space, or choose another folder")
-                            .formatted(folder, e.getMessage()),
+                            .formatted(projectFolder, e.getMessage()),
                     e);
         }
     }
 
     /// Returns whether the folder is absent, empty or a generated project.
-    boolean isAvailable() throws IOException {
-        return Files.exists(folder.resolve(MANIFEST)) || !Files.exists(folder) || isEmptyFolder();
+    boolean isFolderUsable() throws IOException {
+        return Files.exists(projectFolder.resolve(MANIFEST_FILE))
+                || !Files.exists(projectFolder)
+                || isEmptyFolder();
     }
 
-    private List<Entry> readManifestOrReject() throws IOException {
-        if (!isAvailable()) {
+    private List<ManifestEntry> readManifestOrReject() throws IOException {
+        if (!isFolderUsable()) {
             throw new GenerationException(
                     "the output folder is neither empty nor a generated project:"
-                            + " %s; choose another folder".formatted(folder));
+                            + " %s; choose another folder".formatted(projectFolder));
         }
         return readManifest();
     }
 
-    private List<Entry> readManifest() throws IOException {
-        var manifest = folder.resolve(MANIFEST);
+    private List<ManifestEntry> readManifest() throws IOException {
+        var manifest = projectFolder.resolve(MANIFEST_FILE);
         if (!Files.exists(manifest)) {
             return List.of();
         }
         return Files.readAllLines(manifest).stream()
                 .map(line -> line.split(" {2}", 2))
-                .filter(parts -> parts.length == 2)
-                .map(parts -> new Entry(parts[1], parts[0]))
+                .filter(digestAndPath -> digestAndPath.length == 2)
+                .map(digestAndPath -> new ManifestEntry(digestAndPath[1], digestAndPath[0]))
                 .toList();
     }
 
     private boolean isEmptyFolder() throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(projectFolder)) {
             return false;
         }
-        try (var entries = Files.list(folder)) {
+        try (var entries = Files.list(projectFolder)) {
             return entries.findAny().isEmpty();
         }
     }
 
-    private void rejectOverwritingUserFile(GeneratedFile file, List<Entry> oldEntries) {
+    private void rejectOverwritingUserFile(GeneratedFile file, List<ManifestEntry> oldEntries) {
         var isGenerated = oldEntries.stream().anyMatch(entry -> entry.path().equals(file.path()));
-        if (!isGenerated && Files.exists(folder.resolve(file.path()))) {
+        if (!isGenerated && Files.exists(projectFolder.resolve(file.path()))) {
             throw new GenerationException(
                     "generating would overwrite your file %s; move it, or choose another"
-                                    .formatted(folder.resolve(file.path()))
+                                    .formatted(projectFolder.resolve(file.path()))
                             + " folder");
         }
     }
 
-    private boolean isEdited(String path, List<Entry> oldEntries, List<Entry> newEntries)
+    private boolean isEdited(
+            String path, List<ManifestEntry> oldEntries, List<ManifestEntry> newEntries)
             throws IOException {
-        var file = folder.resolve(path);
+        var file = projectFolder.resolve(path);
         if (!Files.isRegularFile(file)) {
             return false;
         }
-        var onDisk = new Entry(path, digest(Files.readAllBytes(file)));
-        return !oldEntries.contains(onDisk) && !newEntries.contains(onDisk);
+        var entryOnDisk = new ManifestEntry(path, sha256Hex(Files.readAllBytes(file)));
+        return !oldEntries.contains(entryOnDisk) && !newEntries.contains(entryOnDisk);
     }
 
     private static GenerationException editedFileError(Path file) {
@@ -173,30 +176,30 @@ record ProjectWriter(Path folder) {
                         + " move it to have it regenerated, or choose another folder");
     }
 
-    private void writeManifest(List<Entry> entries) throws IOException {
-        var lines = new StringBuilder();
-        entries.forEach(
-                each -> lines.append(each.digest()).append("  ").append(each.path()).append('\n'));
-        writeAtomically(folder.resolve(MANIFEST), lines.toString());
+    private void writeManifest(List<ManifestEntry> entries) throws IOException {
+        var manifestText = new StringBuilder();
+        entries.forEach(entry ->
+                manifestText.append(entry.digest()).append("  ").append(entry.path()).append('\n'));
+        writeAtomically(projectFolder.resolve(MANIFEST_FILE), manifestText.toString());
     }
 
     /// Writes through a temporary file, so that readers never see partial contents.
     private static void writeAtomically(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
-        var temporary = file.resolveSibling(file.getFileName() + ".new");
+        var tempFile = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(temporary, text);
-            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(tempFile, text);
+            Files.move(tempFile, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(tempFile);
         }
     }
 
-    private static String digest(String text) {
-        return digest(text.getBytes(StandardCharsets.UTF_8));
+    private static String sha256Hex(String text) {
+        return sha256Hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String digest(byte[] bytes) {
+    private static String sha256Hex(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {

@@ -11,28 +11,28 @@ import java.util.List;
 /// Reads the server runtime's sources from its jar, for copying into generated projects.
 final class RuntimeSources {
 
-    private static final String PACKAGE = "dev/ironwright/runtime";
+    private static final String RUNTIME_PACKAGE_PATH = "dev/ironwright/runtime";
 
     private RuntimeSources() {}
 
     /// Returns the sources as files of a generated project. The simulator is a test source.
-    static List<GeneratedFile> files() {
-        var location = Classpath.runtime();
+    static List<GeneratedFile> readAll() {
+        var runtimeLocation = Classpath.runtime();
         try {
-            if (Files.isDirectory(location)) {
-                return sourcesUnder(location);
+            if (Files.isDirectory(runtimeLocation)) {
+                return sourcesUnder(runtimeLocation);
             }
-            try (var jar = FileSystems.newFileSystem(location)) {
+            try (var jar = FileSystems.newFileSystem(runtimeLocation)) {
                 return sourcesUnder(jar.getPath("/"));
             }
         } catch (IOException e) {
             throw new GenerationException(
-                    "cannot read the server runtime's sources from " + location, e);
+                    "cannot read the server runtime's sources from " + runtimeLocation, e);
         }
     }
 
     private static List<GeneratedFile> sourcesUnder(Path root) throws IOException {
-        try (var files = Files.walk(root.resolve(PACKAGE))) {
+        try (var files = Files.walk(root.resolve(RUNTIME_PACKAGE_PATH))) {
             return files.filter(file -> file.toString().endsWith(".java"))
                     .sorted()
                     .map(file -> readSource(root, file))
@@ -42,10 +42,12 @@ final class RuntimeSources {
 
     private static GeneratedFile readSource(Path root, Path file) {
         try {
-            var name = root.relativize(file).toString().replace('\\', '/');
-            var sources =
-                    name.startsWith(PACKAGE + "/simulation/") ? "src/test/java/" : "src/main/java/";
-            return new GeneratedFile(sources + name, Files.readString(file));
+            var relativePath = root.relativize(file).toString().replace('\\', '/');
+            var sourceRootPrefix =
+                    relativePath.startsWith(RUNTIME_PACKAGE_PATH + "/simulation/")
+                            ? "src/test/java/"
+                            : "src/main/java/";
+            return new GeneratedFile(sourceRootPrefix + relativePath, Files.readString(file));
         } catch (IOException e) {
             throw new GenerationException(
                     "cannot read the server runtime's source file " + file, e);

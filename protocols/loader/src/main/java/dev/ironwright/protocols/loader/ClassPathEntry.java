@@ -20,27 +20,27 @@ sealed interface ClassPathEntry {
     /// The names of the files in a folder, sorted; none when there is no such folder.
     ///
     /// @param folder from the root, with slashes
-    List<String> names(String folder);
+    List<String> fileNamesIn(String folder);
 
     /// Reads a file in a folder.
     SourceFile read(String folder, String name);
 
     /// Opens an entry of this process's class path. A jar stays open, because it is read often
     /// and does not change.
-    static ClassPathEntry of(Path path) {
+    static ClassPathEntry open(Path path) {
         return Files.isDirectory(path)
                 ? new Folder(path)
-                : OpenJar.CACHE.computeIfAbsent(path, OpenJar::of);
+                : OpenJar.OPEN_JARS.computeIfAbsent(path, OpenJar::open);
     }
 
     /// A class folder on the class path.
     record Folder(Path root) implements ClassPathEntry {
 
         @Override
-        public List<String> names(String folder) {
+        public List<String> fileNamesIn(String folder) {
             var directory = root.resolve(folder);
             return Files.isDirectory(directory)
-                    ? SourceReader.inside(directory, Files::isRegularFile).stream()
+                    ? SourceReader.listFiles(directory, Files::isRegularFile).stream()
                             .map(file -> String.valueOf(file.getFileName()))
                             .toList()
                     : List.of();
@@ -55,27 +55,27 @@ sealed interface ClassPathEntry {
     /// A jar that stays open. It is not read as a zip file system, which closes permanently
     /// when a reading thread is interrupted.
     ///
-    /// @param names the file names in each folder
-    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names)
+    /// @param fileNamesByFolder the file names in each folder
+    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> fileNamesByFolder)
             implements ClassPathEntry {
 
-        private static final ConcurrentMap<Path, OpenJar> CACHE = new ConcurrentHashMap<>();
+        private static final ConcurrentMap<Path, OpenJar> OPEN_JARS = new ConcurrentHashMap<>();
 
-        private static OpenJar of(Path file) {
+        private static OpenJar open(Path file) {
             try {
                 var jar = new JarFile(file.toFile());
-                var names = ImmutableListMultimap.<String, String>builder();
+                var fileNamesByFolder = ImmutableListMultimap.<String, String>builder();
                 jar.stream()
                         .filter(entry -> !entry.isDirectory())
                         .map(ZipEntry::getName)
                         .sorted()
                         .forEach(name -> {
-                            int slash = name.lastIndexOf('/');
-                            names.put(
-                                    name.substring(0, Math.max(0, slash)),
-                                    name.substring(slash + 1));
+                            int lastSlashIndex = name.lastIndexOf('/');
+                            fileNamesByFolder.put(
+                                    name.substring(0, Math.max(0, lastSlashIndex)),
+                                    name.substring(lastSlashIndex + 1));
                         });
-                return new OpenJar(jar, names.build());
+                return new OpenJar(jar, fileNamesByFolder.build());
             } catch (IOException e) {
                 throw new LoadException(
                         "the jar cannot be read: %s (%s); check that it is a valid jar file"
@@ -85,8 +85,8 @@ sealed interface ClassPathEntry {
         }
 
         @Override
-        public List<String> names(String folder) {
-            return names.get(folder);
+        public List<String> fileNamesIn(String folder) {
+            return fileNamesByFolder.get(folder);
         }
 
         @Override

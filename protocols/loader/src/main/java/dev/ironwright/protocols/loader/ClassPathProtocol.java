@@ -23,103 +23,128 @@ import java.util.stream.Stream;
 /// Rebuilds the model of a protocol class that is on this process's class path. A top-level class
 /// is compiled from its source where there is one; a nested or anonymous class is reloaded from
 /// its class file, on top of the model that it extends.
-record ClassPathProtocol(Class<?> type, Optional<String> variant) {
+record ClassPathProtocol(Class<?> protocolClass, Optional<String> variantName) {
 
     /// Whether application classes that the model calls are recompiled or used as already
     /// built.
-    enum Helpers {
+    enum HelperOrigin {
         SOURCE,
         CLASS_PATH
     }
 
-    CompiledModel compile(Helpers helpers) {
-        var base = hierarchy().filter(each -> each.getEnclosingClass() == null).findFirst();
-        var source = base.flatMap(each -> new ProtocolClass(each).source());
-        if (source.isEmpty()) {
-            return withOwnSource(fromClassFiles(base));
+    CompiledModel compile(HelperOrigin helperOrigin) {
+        var topLevelClass =
+                protocolHierarchy()
+                        .filter(protocolType -> protocolType.getEnclosingClass() == null)
+                        .findFirst();
+        var sourcePath =
+                topLevelClass.flatMap(
+                        protocolType -> new ProtocolClass(protocolType).findSourceFile());
+        if (sourcePath.isEmpty()) {
+            return withNestHostSource(fromClassFiles(topLevelClass));
         }
-        var libraries = Libraries.ofProcess(classPath());
-        var patch = Loader.patch(source.get(), variant);
-        var files = new ModelFiles(List.of(SourceReader.read(source.get())), libraries);
+        var libraries = Libraries.onProcessClassPath(classPath());
+        var patch = Loader.findVariantPatch(sourcePath.get(), variantName);
+        var modelFiles = new ModelFiles(List.of(SourceReader.read(sourcePath.get())), libraries);
         var sources =
-                files.sources(patch, file -> helpers == Helpers.SOURCE || !files.isHelper(file));
-        var compilation = Compilation.of(sources, libraries);
-        return withOwnSource(
-                CompiledModel.of(files, compilation, load(compilation.classes()), patch));
+                modelFiles.sources(
+                        patch,
+                        file ->
+                                helperOrigin == HelperOrigin.SOURCE
+                                        || !modelFiles.isHelperFile(file));
+        var compilation = Compilation.compile(sources, libraries);
+        return withNestHostSource(
+                CompiledModel.of(
+                        modelFiles,
+                        compilation,
+                        loadModelClasses(compilation.classFiles()),
+                        patch));
     }
 
-    private CompiledModel fromClassFiles(Optional<Class<?>> base) {
-        if (variant.isPresent()) {
+    private CompiledModel fromClassFiles(Optional<Class<?>> topLevelClass) {
+        if (variantName.isPresent()) {
             throw new LoadException(
                     ("the source file %s.java was not found, so the variant %s cannot be applied;"
                          + " add the file to the project, or build its module together with this"
                          + " one")
-                            .formatted(type.getSimpleName(), variant.get()));
+                            .formatted(protocolClass.getSimpleName(), variantName.get()));
         }
-        var classes = new HashMap<String, byte[]>();
-        base.ifPresent(each -> {
-            classes.putAll(classFiles(each));
-            classes.keySet().removeIf(ModelClasses.isIn(each.getPackageName()).negate());
+        var classFiles = new HashMap<String, byte[]>();
+        topLevelClass.ifPresent(protocolType -> {
+            classFiles.putAll(siblingClassFiles(protocolType));
+            classFiles
+                    .keySet()
+                    .removeIf(ModelClasses.inPackageFilter(protocolType.getPackageName()).negate());
         });
-        return new CompiledModel(List.of(), load(classes), List.of(), Optional.empty(), Set.of());
+        return new CompiledModel(
+                List.of(), loadModelClasses(classFiles), List.of(), Optional.empty(), Set.of());
     }
 
     /// Adds the source file of a nested protocol's top-level class to the model, so that the
     /// source checks also cover the protocol. Otherwise, its bytecode is scanned.
-    private CompiledModel withOwnSource(CompiledModel model) {
+    private CompiledModel withNestHostSource(CompiledModel model) {
         var sources = new ArrayList<>(model.sources());
         try {
-            new ProtocolClass(type.getNestHost())
-                    .source()
+            new ProtocolClass(protocolClass.getNestHost())
+                    .findSourceFile()
                     .filter(file ->
-                            sources.stream().noneMatch(each -> each.name().equals(file.toString())))
+                            sources.stream()
+                                    .noneMatch(source -> source.name().equals(file.toString())))
                     .ifPresent(file -> sources.add(SourceReader.read(file)));
         } catch (LoadException _) {
             return model;
         }
         return new CompiledModel(
-                sources, model.classes(), model.warnings(), model.variant(), model.helpers());
+                sources,
+                model.classes(),
+                model.warnings(),
+                model.variant(),
+                model.helperClassNames());
     }
 
     /// Loads the given class files, plus the classes that enclose the protocol or its
     /// superclasses. Also loads the package-private classes of the same packages, because
     /// package access works only within one class loader.
-    private ModelClasses load(Map<String, byte[]> base) {
-        var classFilesToLoad = new HashMap<>(base);
-        var model = new HashSet<>(base.keySet());
+    private ModelClasses loadModelClasses(Map<String, byte[]> baseClassFiles) {
+        var classFilesToLoad = new HashMap<>(baseClassFiles);
+        var modelClassNames = new HashSet<>(baseClassFiles.keySet());
         for (var nestedClass :
-                hierarchy().filter(each -> each.getEnclosingClass() != null).toList()) {
-            var files = classFiles(nestedClass);
-            for (var name :
-                    files.keySet().stream()
-                            .filter(ModelClasses.isIn(nestedClass.getPackageName()))
+                protocolHierarchy()
+                        .filter(protocolType -> protocolType.getEnclosingClass() != null)
+                        .toList()) {
+            var availableClassFiles = siblingClassFiles(nestedClass);
+            for (var className :
+                    availableClassFiles.keySet().stream()
+                            .filter(ModelClasses.inPackageFilter(nestedClass.getPackageName()))
                             .toList()) {
-                var host = name.replaceFirst("\\$.*", "");
-                if (host.equals(nestedClass.getNestHost().getName())) {
-                    model.add(name);
+                var topLevelName = className.replaceFirst("\\$.*", "");
+                if (topLevelName.equals(nestedClass.getNestHost().getName())) {
+                    modelClassNames.add(className);
                 }
-                var code = files.get(host);
+                var classBytes = availableClassFiles.get(topLevelName);
                 boolean isPackagePrivate =
-                        code != null
-                                && host.lastIndexOf('.') <= nestedClass.getPackageName().length()
-                                && !ClassFile.of().parse(code).flags().has(AccessFlag.PUBLIC);
-                if (model.contains(name) || isPackagePrivate) {
-                    classFilesToLoad.putIfAbsent(name, files.get(name));
+                        classBytes != null
+                                && topLevelName.lastIndexOf('.')
+                                        <= nestedClass.getPackageName().length()
+                                && !ClassFile.of().parse(classBytes).flags().has(AccessFlag.PUBLIC);
+                if (modelClassNames.contains(className) || isPackagePrivate) {
+                    classFilesToLoad.putIfAbsent(className, availableClassFiles.get(className));
                 }
             }
         }
-        return ModelClasses.of(classFilesToLoad, model, type);
+        return ModelClasses.of(classFilesToLoad, modelClassNames, protocolClass);
     }
 
-    private Stream<Class<?>> hierarchy() {
+    private Stream<Class<?>> protocolHierarchy() {
         return Stream.<Class<?>>iterate(
-                type,
-                each -> each != null && Protocol.class.isAssignableFrom(each),
+                protocolClass,
+                protocolType ->
+                        protocolType != null && Protocol.class.isAssignableFrom(protocolType),
                 Class::getSuperclass);
     }
 
-    private static Map<String, byte[]> classFiles(Class<?> member) {
-        return ClassPath.placeOf(member).map(ClassPath::classesIn).orElse(Map.of());
+    private static Map<String, byte[]> siblingClassFiles(Class<?> anchorClass) {
+        return ClassPath.codeLocationOf(anchorClass).map(ClassPath::classFilesIn).orElse(Map.of());
     }
 
     private static List<Path> classPath() {

@@ -20,22 +20,22 @@ import java.util.Optional;
 /// Compilation is incremental: if an edit, variant or mutant changes only method bodies, the
 /// other files reuse their classes from the previous compilation.
 ///
-/// @param classes the class files, by binary name
-/// @param origins the source file of each class
+/// @param classFiles the class files, by binary name
+/// @param sourcesByClassName the source file of each class
 record Compilation(
         List<SourceFile> sources,
-        Map<String, byte[]> classes,
-        Map<String, SourceFile> origins,
+        Map<String, byte[]> classFiles,
+        Map<String, SourceFile> sourcesByClassName,
         List<Diagnostic> warnings) {
 
-    private record CacheKey(List<String> files, List<Path> classPath) {}
+    private record CacheKey(List<String> fileNames, List<Path> classPath) {}
 
     /// The most recent compilation of each model that had no warnings.
-    private static final Cache<CacheKey, Compilation> LATEST =
+    private static final Cache<CacheKey, Compilation> LATEST_COMPILATIONS =
             CacheBuilder.newBuilder().maximumSize(32).softValues().build();
 
     /// The javac options, which make it continue after an error and report all errors.
-    private static final List<String> OPTIONS =
+    private static final List<String> JAVAC_OPTIONS =
             List.of(
                     "-proc:none",
                     "-g",
@@ -50,22 +50,23 @@ record Compilation(
     /// Compiles these sources against the standard model class path and `extraClassPath`.
     ///
     /// @throws LoadException with all errors, if the sources do not compile
-    static Compilation of(List<SourceFile> sources, List<Path> extraClassPath) {
-        return of(sources, Libraries.ofProcess(extraClassPath));
+    static Compilation compile(List<SourceFile> sources, List<Path> extraClassPath) {
+        return compile(sources, Libraries.onProcessClassPath(extraClassPath));
     }
 
-    static Compilation of(List<SourceFile> sources, Libraries libraries) {
-        var classPath = new ArrayList<>(ClassPath.ofModels());
-        classPath.addAll(libraries.all());
-        var compiler = new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY);
-        var key = new CacheKey(sources.stream().map(SourceFile::name).toList(), classPath);
+    static Compilation compile(List<SourceFile> sources, Libraries libraries) {
+        var classPath = new ArrayList<>(ClassPath.modelLibraries());
+        classPath.addAll(libraries.allEntries());
+        var compiler = new MemoryCompiler(JAVAC_OPTIONS, classPath, MemoryCompiler.Names.ANY);
+        var cacheKey = new CacheKey(sources.stream().map(SourceFile::name).toList(), classPath);
         var compilation =
-                Optional.ofNullable(LATEST.getIfPresent(key))
-                        .flatMap(before -> before.recompileChanged(sources, compiler))
-                        .orElseGet(() -> of(sources, compiler));
+                Optional.ofNullable(LATEST_COMPILATIONS.getIfPresent(cacheKey))
+                        .flatMap(previousCompilation ->
+                                previousCompilation.recompileChanged(sources, compiler))
+                        .orElseGet(() -> compile(sources, compiler));
         // A user's library may be rebuilt between two compilations.
-        if (compilation.warnings.isEmpty() && libraries.added().isEmpty()) {
-            LATEST.put(key, compilation);
+        if (compilation.warnings.isEmpty() && libraries.addedClassPath().isEmpty()) {
+            LATEST_COMPILATIONS.put(cacheKey, compilation);
         }
         return compilation;
     }
@@ -85,16 +86,20 @@ record Compilation(
         var reusedClasses =
                 Map.copyOf(
                         Maps.filterKeys(
-                                classes, name -> unchangedFiles.contains(origins.get(name))));
+                                classFiles,
+                                className ->
+                                        unchangedFiles.contains(
+                                                sourcesByClassName.get(className))));
         if (reusedClasses.isEmpty()) {
             return Optional.empty();
         }
         var result = compiler.compile(newSources, changedFiles, reusedClasses);
-        var replacedClasses = Maps.filterKeys(classes, name -> !reusedClasses.containsKey(name));
+        var replacedClasses =
+                Maps.filterKeys(classFiles, className -> !reusedClasses.containsKey(className));
         var messages = CompilerMessages.of(result.messages());
         if (!result.succeeded()
                 || !messages.warnings().isEmpty()
-                || !Declarations.areSame(replacedClasses, result.classes())) {
+                || !ClassSignatures.haveSameDeclarations(replacedClasses, result.classes())) {
             return Optional.empty();
         }
         return Optional.of(
@@ -102,18 +107,18 @@ record Compilation(
                         newSources,
                         union(reusedClasses, result.classes()),
                         union(
-                                Maps.filterKeys(origins, reusedClasses::containsKey),
+                                Maps.filterKeys(sourcesByClassName, reusedClasses::containsKey),
                                 result.origins()),
                         List.of()));
     }
 
-    private static <T> Map<String, T> union(Map<String, T> one, Map<String, T> other) {
-        var union = new HashMap<>(one);
-        union.putAll(other);
-        return Map.copyOf(union);
+    private static <T> Map<String, T> union(Map<String, T> firstMap, Map<String, T> secondMap) {
+        var mergedMap = new HashMap<>(firstMap);
+        mergedMap.putAll(secondMap);
+        return Map.copyOf(mergedMap);
     }
 
-    private static Compilation of(List<SourceFile> sources, MemoryCompiler compiler) {
+    private static Compilation compile(List<SourceFile> sources, MemoryCompiler compiler) {
         var result = compiler.compile(sources);
         var messages = CompilerMessages.of(result.messages());
         if (!result.succeeded()) {

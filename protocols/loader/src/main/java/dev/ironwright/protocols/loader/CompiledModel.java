@@ -16,82 +16,91 @@ import java.util.stream.Stream;
 ///
 /// @param sources with the variant applied
 /// @param warnings from the compiler, and about files that were left out
-/// @param helpers the names of the classes in helper files; see [ModelFiles#isHelper]
+/// @param helperClassNames the names of the classes in helper files; see [ModelFiles#isHelperFile]
 record CompiledModel(
         List<SourceFile> sources,
         ModelClasses classes,
         List<Diagnostic> warnings,
         Optional<Variant> variant,
-        Set<String> helpers) {
+        Set<String> helperClassNames) {
 
     /// Compiles exactly these sources.
     ///
-    /// @param where the file or folder that is the model, by which one of several protocols is chosen
-    static CompiledModel of(
-            String where,
+    /// @param modelLocation the file or folder that is the model, by which one of several
+    ///     protocols is chosen
+    static CompiledModel compile(
+            String modelLocation,
             List<SourceFile> sources,
             Libraries libraries,
             Optional<VariantPatch> patch) {
-        var patchedSources = patch.map(it -> it.applyTo(sources)).orElse(sources);
-        var compilation = Compilation.of(patchedSources, libraries);
+        var patchedSources =
+                patch.map(variantPatch -> variantPatch.applyTo(sources)).orElse(sources);
+        var compilation = Compilation.compile(patchedSources, libraries);
         return new CompiledModel(
                 patchedSources,
-                ModelClasses.of(compilation.classes(), where, libraries.added()),
+                ModelClasses.of(
+                        compilation.classFiles(), modelLocation, libraries.addedClassPath()),
                 compilation.warnings(),
                 patch.map(VariantPatch::variant),
                 Set.of());
     }
 
     /// Compiles these files together with the rest of the model in their project.
-    static CompiledModel inProject(
+    static CompiledModel compileInProject(
             String modelLocation,
             List<SourceFile> initialFiles,
             Libraries libraries,
             Optional<VariantPatch> patch) {
-        var files = new ModelFiles(initialFiles, libraries);
-        var compilation = Compilation.of(files.sources(patch), libraries);
+        var modelFiles = new ModelFiles(initialFiles, libraries);
+        var compilation = Compilation.compile(modelFiles.sources(patch), libraries);
         return of(
-                files,
+                modelFiles,
                 compilation,
-                ModelClasses.of(compilation.classes(), modelLocation, libraries.added()),
+                ModelClasses.of(
+                        compilation.classFiles(), modelLocation, libraries.addedClassPath()),
                 patch);
     }
 
     static CompiledModel of(
-            ModelFiles files,
+            ModelFiles modelFiles,
             Compilation compilation,
             ModelClasses classes,
             Optional<VariantPatch> patch) {
-        var helpers = compilation.sources().stream().filter(files::isHelper).toList();
+        var helperFiles = compilation.sources().stream().filter(modelFiles::isHelperFile).toList();
         return new CompiledModel(
                 compilation.sources(),
                 classes,
-                Stream.concat(compilation.warnings().stream(), files.warnings().stream()).toList(),
+                Stream.concat(compilation.warnings().stream(), modelFiles.warnings().stream())
+                        .toList(),
                 patch.map(VariantPatch::variant),
-                Set.copyOf(Maps.filterValues(compilation.origins(), helpers::contains).keySet()));
+                Set.copyOf(
+                        Maps.filterValues(compilation.sourcesByClassName(), helperFiles::contains)
+                                .keySet()));
     }
 
-    CompiledModel withHelpers(Set<String> names) {
-        return new CompiledModel(sources, classes, warnings, variant, names);
+    CompiledModel withHelpers(Set<String> helperClassNames) {
+        return new CompiledModel(sources, classes, warnings, variant, helperClassNames);
     }
 
     /// Whether a finding is only a warning. Helpers are application code, of which the model may
     /// call only a pure part. The source scan attributes an anonymous protocol's code to the
     /// method around it.
-    boolean tolerates(Mistake error) {
-        var method = classes.protocol().getEnclosingMethod();
-        var site = error.site();
-        return method != null && site.type().equals(method.getDeclaringClass().getName())
-                ? site.member().equals(method.getName())
-                : helpers.contains(site.type())
+    boolean isOnlyWarning(Mistake error) {
+        var enclosingMethod = classes.protocolClass().getEnclosingMethod();
+        var errorSite = error.site();
+        return enclosingMethod != null
+                        && errorSite.type().equals(enclosingMethod.getDeclaringClass().getName())
+                ? errorSite.member().equals(enclosingMethod.getName())
+                : helperClassNames.contains(errorSite.type())
                         && (error.kind() == Mistake.Kind.IMPURE
                                 || error.kind() == Mistake.Kind.STATIC_MUTABLE);
     }
 
     /// Whether a finding is in the test code around a nested protocol.
-    boolean isOutside(Mistake error) {
-        var type = error.site().type();
-        return (type + "$").startsWith(classes.protocol().getNestHost().getName() + "$")
-                && classes.all().stream().noneMatch(each -> each.getName().equals(type));
+    boolean isInEnclosingTest(Mistake error) {
+        var typeName = error.site().type();
+        return (typeName + "$").startsWith(classes.protocolClass().getNestHost().getName() + "$")
+                && classes.allClasses().stream()
+                        .noneMatch(modelClass -> modelClass.getName().equals(typeName));
     }
 }

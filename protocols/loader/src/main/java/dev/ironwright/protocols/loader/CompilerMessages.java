@@ -12,21 +12,20 @@ import javax.tools.JavaFileObject;
 record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
 
     /// `java.lang.` in `java.lang.String`, which the compiler leaves out on a terminal too.
-    private static final Pattern PACKAGE_OF_CLASS =
-            Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
+    private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     /// Separates javac's diagnostics into errors and warnings.
     static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics) {
         var errors = new ArrayList<Diagnostic>();
         var warnings = new ArrayList<Diagnostic>();
-        for (var each : diagnostics) {
-            switch (each.getKind()) {
-                case ERROR -> errors.add(diagnostic(each));
+        for (var javacDiagnostic : diagnostics) {
+            switch (javacDiagnostic.getKind()) {
+                case ERROR -> errors.add(toDiagnostic(javacDiagnostic));
                 case WARNING, MANDATORY_WARNING -> {
                     // Warnings without a source file concern annotations that Guava's classes
                     // lack.
-                    if (source(each).isPresent()) {
-                        warnings.add(diagnostic(each));
+                    if (sourceFileOf(javacDiagnostic).isPresent()) {
+                        warnings.add(toDiagnostic(javacDiagnostic));
                     }
                 }
                 case NOTE, OTHER -> {}
@@ -35,17 +34,17 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
         return new CompilerMessages(errors, warnings);
     }
 
-    private static Optional<SourceFile> source(
+    private static Optional<SourceFile> sourceFileOf(
             javax.tools.Diagnostic<? extends JavaFileObject> javacDiagnostic) {
         return Optional.<JavaFileObject>ofNullable(javacDiagnostic.getSource())
-                .flatMap(MemoryCompiler::source);
+                .flatMap(MemoryCompiler::sourceFileOf);
     }
 
-    private static Diagnostic diagnostic(
+    private static Diagnostic toDiagnostic(
             javax.tools.Diagnostic<? extends JavaFileObject> javacDiagnostic) {
         var message =
-                PACKAGE_OF_CLASS.matcher(javacDiagnostic.getMessage(Locale.ENGLISH)).replaceAll("");
-        var source = source(javacDiagnostic);
+                PACKAGE_PREFIX.matcher(javacDiagnostic.getMessage(Locale.ENGLISH)).replaceAll("");
+        var source = sourceFileOf(javacDiagnostic);
         if (source.isEmpty()) {
             return Diagnostic.of("javac", message);
         }

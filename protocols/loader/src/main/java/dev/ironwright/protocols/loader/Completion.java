@@ -59,167 +59,179 @@ public record Completion(String name, String detail, Call call, String doc) {
     private static final int MAX_PROPOSALS = 200;
 
     /// The names that javac invents when a class file has none.
-    private static final Pattern SYNTHETIC_NAME = Pattern.compile("arg\\d+");
+    private static final Pattern SYNTHETIC_PARAMETER_NAME = Pattern.compile("arg\\d+");
 
-    private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
+    private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     /// Returns the proposals at the caret: the members of the expression before a dot, or
     /// otherwise the names in scope.
     ///
     /// @param files all files of the model
     /// @param file the file being edited, one of `files`
-    /// @param caret the offset of the end of the typed prefix
-    public static List<Completion> at(List<SourceFile> files, SourceFile file, int caret) {
+    /// @param caretOffset the offset of the end of the typed prefix
+    public static List<Completion> at(List<SourceFile> files, SourceFile file, int caretOffset) {
         var text = file.text();
-        int start = caret;
-        while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
-            start--;
+        int wordStart = caretOffset;
+        while (wordStart > 0 && Character.isJavaIdentifierPart(text.charAt(wordStart - 1))) {
+            wordStart--;
         }
-        int end = caret;
-        while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {
-            end++;
+        int wordEnd = caretOffset;
+        while (wordEnd < text.length() && Character.isJavaIdentifierPart(text.charAt(wordEnd))) {
+            wordEnd++;
         }
-        var prefix = text.substring(start, caret).toLowerCase(Locale.ROOT);
+        var typedPrefix = text.substring(wordStart, caretOffset).toLowerCase(Locale.ROOT);
         // Without a semicolon, javac would parse the next line as a variable name.
-        var textAfterName = text.substring(end);
-        var marker =
+        var textAfterName = text.substring(wordEnd);
+        var caretMarker =
                 CARET_MARKER + (textAfterName.lines().findFirst().orElse("").isBlank() ? ";" : "");
         var markedFile =
-                new SourceFile(file.name(), text.substring(0, start) + marker + textAfterName);
+                new SourceFile(
+                        file.name(), text.substring(0, wordStart) + caretMarker + textAfterName);
         var markedSources =
-                files.stream().map(each -> each.equals(file) ? markedFile : each).toList();
-        return ResolvedSources.read(
+                files.stream()
+                        .map(sourceFile -> sourceFile.equals(file) ? markedFile : sourceFile)
+                        .toList();
+        return ResolvedSources.withResolved(
                 markedSources,
-                resolvedSources -> new Finder(resolvedSources, prefix, markedFile).completions());
+                resolvedSources ->
+                        new ProposalCollector(resolvedSources, typedPrefix, markedFile)
+                                .collectCompletions());
     }
 
-    private static final class Finder {
+    private static final class ProposalCollector {
 
         private final ResolvedSources resolvedSources;
-        private final String prefix;
+        private final String typedPrefix;
         private final SourceFile file;
-        private final DocIndex docs;
+        private final DocIndex docIndex;
         private final Map<String, Completion> proposals = new LinkedHashMap<>();
 
-        Finder(ResolvedSources resolvedSources, String prefix, SourceFile file) {
+        ProposalCollector(ResolvedSources resolvedSources, String typedPrefix, SourceFile file) {
             this.resolvedSources = resolvedSources;
-            this.prefix = prefix;
+            this.typedPrefix = typedPrefix;
             this.file = file;
-            docs =
+            docIndex =
                     new DocIndex(
-                            resolvedSources.units().values(),
+                            resolvedSources.syntaxTreesByFile().values(),
                             DocTrees.instance(resolvedSources.task()));
         }
 
-        List<Completion> completions() {
-            var unit = resolvedSources.units().get(file);
+        List<Completion> collectCompletions() {
+            var compilationUnit = resolvedSources.syntaxTreesByFile().get(file);
             var markerPath =
-                    unit == null ? null : new MarkerFinder().scan(new TreePath(unit), null);
+                    compilationUnit == null
+                            ? null
+                            : new CaretMarkerFinder().scan(new TreePath(compilationUnit), null);
             if (markerPath != null) {
-                find(markerPath);
+                proposeAtMarker(markerPath);
             }
             return proposals.values().stream().limit(MAX_PROPOSALS).toList();
         }
 
-        private void find(TreePath markerPath) {
+        private void proposeAtMarker(TreePath markerPath) {
             var scope = resolvedSources.trees().getScope(markerPath);
             switch (markerPath.getLeaf()) {
-                case MemberSelectTree select ->
-                        members(new TreePath(markerPath, select.getExpression()), scope);
+                case MemberSelectTree memberSelect ->
+                        proposeMembers(
+                                new TreePath(markerPath, memberSelect.getExpression()), scope);
                 case MemberReferenceTree reference ->
-                        members(
+                        proposeMembers(
                                 new TreePath(markerPath, reference.getQualifierExpression()),
                                 scope);
                 default -> proposeNamesInScope(scope);
             }
         }
 
-        private void members(TreePath owner, Scope scope) {
-            var type = resolvedSources.trees().getTypeMirror(owner);
-            var element = resolvedSources.trees().getElement(owner);
+        private void proposeMembers(TreePath receiverPath, Scope scope) {
+            var type = resolvedSources.trees().getTypeMirror(receiverPath);
+            var element = resolvedSources.trees().getElement(receiverPath);
             var isType = element instanceof TypeElement;
             if (type instanceof ArrayType) {
                 proposals.put("length", new Completion("length", "int", Call.NONE));
-            } else if (declared(type) instanceof DeclaredType declaredType) {
-                add(
-                        members(declaredType, scope)
-                                .filter(it ->
+            } else if (upperBoundOf(type) instanceof DeclaredType declaredType) {
+                addProposals(
+                        accessibleMembers(declaredType, scope)
+                                .filter(member ->
                                         isType
-                                                ? it.getModifiers().contains(Modifier.STATIC)
-                                                        || it instanceof TypeElement
-                                                : !(it instanceof TypeElement)),
+                                                ? member.getModifiers().contains(Modifier.STATIC)
+                                                        || member instanceof TypeElement
+                                                : !(member instanceof TypeElement)),
                         declaredType);
             }
         }
 
-        private static @Nullable TypeMirror declared(@Nullable TypeMirror type) {
+        private static @Nullable TypeMirror upperBoundOf(@Nullable TypeMirror type) {
             return type instanceof TypeVariable variable
-                    ? declared(variable.getUpperBound())
+                    ? upperBoundOf(variable.getUpperBound())
                     : type;
         }
 
-        private Stream<? extends Element> members(DeclaredType type, Scope scope) {
+        private Stream<? extends Element> accessibleMembers(DeclaredType type, Scope scope) {
             return resolvedSources
                     .task()
                     .getElements()
                     .getAllMembers((TypeElement) type.asElement())
                     .stream()
-                    .filter(it -> resolvedSources.trees().isAccessible(scope, it, type))
-                    .filter(it -> !isDeclaredByObject(it));
+                    .filter(member -> resolvedSources.trees().isAccessible(scope, member, type))
+                    .filter(member -> !isDeclaredByObject(member));
         }
 
         private static boolean isDeclaredByObject(Element member) {
-            return member.getEnclosingElement() instanceof TypeElement owner
-                    && owner.getQualifiedName().contentEquals("java.lang.Object");
+            return member.getEnclosingElement() instanceof TypeElement declaringType
+                    && declaringType.getQualifiedName().contentEquals("java.lang.Object");
         }
 
         /// Proposes the names in scope, from the innermost scope outwards: local variables,
         /// members of the enclosing classes, and types.
-        private void proposeNamesInScope(Scope innermost) {
+        private void proposeNamesInScope(Scope innermostScope) {
             TypeElement enclosingClass = null;
-            for (var scope = innermost; scope != null; scope = scope.getEnclosingScope()) {
+            for (var scope = innermostScope; scope != null; scope = scope.getEnclosingScope()) {
                 var type = scope.getEnclosingClass();
                 if (type != null && !type.equals(enclosingClass)) {
                     var declaredType = (DeclaredType) type.asType();
-                    add(locals(scope), null);
-                    add(members(declaredType, scope), declaredType);
+                    addProposals(localElements(scope), null);
+                    addProposals(accessibleMembers(declaredType, scope), declaredType);
                     enclosingClass = type;
-                } else if (!prefix.isEmpty() || type != null) {
-                    add(locals(scope), null);
+                } else if (!typedPrefix.isEmpty() || type != null) {
+                    addProposals(localElements(scope), null);
                 }
             }
         }
 
-        private static Stream<? extends Element> locals(Scope scope) {
+        private static Stream<? extends Element> localElements(Scope scope) {
             var elements = new ArrayList<Element>();
             scope.getLocalElements().forEach(elements::add);
             return elements.stream();
         }
 
-        private void add(Stream<? extends Element> elements, @Nullable DeclaredType receiver) {
-            elements.filter(it -> it.getKind() != ElementKind.CONSTRUCTOR)
-                    .filter(it -> it.getKind() != ElementKind.PACKAGE)
-                    .filter(it -> !it.getSimpleName().toString().contains(CARET_MARKER))
-                    .filter(it -> !it.getSimpleName().isEmpty())
-                    .filter(it ->
-                            it.getSimpleName()
+        private void addProposals(
+                Stream<? extends Element> elements, @Nullable DeclaredType receiverType) {
+            elements.filter(candidate -> candidate.getKind() != ElementKind.CONSTRUCTOR)
+                    .filter(candidate -> candidate.getKind() != ElementKind.PACKAGE)
+                    .filter(candidate ->
+                            !candidate.getSimpleName().toString().contains(CARET_MARKER))
+                    .filter(candidate -> !candidate.getSimpleName().isEmpty())
+                    .filter(candidate ->
+                            candidate
+                                    .getSimpleName()
                                     .toString()
                                     .toLowerCase(Locale.ROOT)
-                                    .startsWith(prefix))
-                    .sorted(Comparator.comparingInt(Finder::rank))
-                    .forEach(it ->
+                                    .startsWith(typedPrefix))
+                    .sorted(Comparator.comparingInt(ProposalCollector::sortRank))
+                    .forEach(candidate ->
                             proposals.computeIfAbsent(
-                                    key(it, receiver), _ -> completion(it, receiver)));
+                                    proposalKey(candidate, receiverType),
+                                    _ -> toCompletion(candidate, receiverType)));
         }
 
         /// Returns the key by which duplicate completion proposals are detected: the name,
         /// plus the parameter types for a method. Overloads therefore stay separate, and an
         /// overriding method has the same key as the overridden one.
-        private String key(Element element, @Nullable DeclaredType receiver) {
+        private String proposalKey(Element element, @Nullable DeclaredType receiverType) {
             var name = element.getSimpleName().toString();
             return element instanceof ExecutableElement method
                     ? name
-                            + signature(method, receiver).getParameterTypes().stream()
+                            + signature(method, receiverType).getParameterTypes().stream()
                                     .map(resolvedSources.task().getTypes()::erasure)
                                     .toList()
                     : name;
@@ -227,9 +239,9 @@ public record Completion(String name, String detail, Call call, String doc) {
 
         /// Returns the sort rank of a proposal: variables first, then methods, then types and
         /// the methods inherited from `Record`.
-        private static int rank(Element element) {
-            if (element.getEnclosingElement() instanceof TypeElement owner
-                    && owner.getQualifiedName().contentEquals("java.lang.Record")) {
+        private static int sortRank(Element element) {
+            if (element.getEnclosingElement() instanceof TypeElement declaringType
+                    && declaringType.getQualifiedName().contentEquals("java.lang.Record")) {
                 return 2;
             }
             return element instanceof TypeElement
@@ -237,66 +249,69 @@ public record Completion(String name, String detail, Call call, String doc) {
                     : element instanceof ExecutableElement ? 1 : 0;
         }
 
-        private Completion completion(Element element, @Nullable DeclaredType receiver) {
+        private Completion toCompletion(Element element, @Nullable DeclaredType receiverType) {
             var name = element.getSimpleName().toString();
-            var entry =
-                    docs.find(element)
+            var docEntry =
+                    docIndex.find(element)
                             .or(() ->
                                     LibraryDocs.find(
                                             element, resolvedSources.task().getElements()));
-            var doc = entry.map(DocIndex.Entry::doc).orElse("");
+            var doc = docEntry.map(DocIndex.DocEntry::doc).orElse("");
             if (element instanceof TypeElement) {
-                var kind = element.getKind().toString().toLowerCase(Locale.ROOT);
-                return new Completion(name, kind, Call.NONE, doc);
+                var kindName = element.getKind().toString().toLowerCase(Locale.ROOT);
+                return new Completion(name, kindName, Call.NONE, doc);
             }
             if (!(element instanceof ExecutableElement method)) {
                 return new Completion(name, displayName(element.asType()), Call.NONE, doc);
             }
-            var names =
-                    entry.map(DocIndex.Entry::parameters).orElseGet(() -> compiledNames(method));
-            var signature = signature(method, receiver);
-            var parameters = new StringJoiner(", ", "(", ") ");
-            for (int i = 0; i < names.size(); i++) {
+            var parameterNames =
+                    docEntry.map(DocIndex.DocEntry::parameterNames)
+                            .orElseGet(() -> compiledParameterNames(method));
+            var signature = signature(method, receiverType);
+            var parameterList = new StringJoiner(", ", "(", ") ");
+            for (int i = 0; i < parameterNames.size(); i++) {
                 var type = displayName(signature.getParameterTypes().get(i));
-                if (method.isVarArgs() && i == names.size() - 1) {
+                if (method.isVarArgs() && i == parameterNames.size() - 1) {
                     type = type.replaceFirst("\\[]$", "...");
                 }
-                parameters.add((type + " " + names.get(i)).strip());
+                parameterList.add((type + " " + parameterNames.get(i)).strip());
             }
             return new Completion(
                     name,
-                    parameters + displayName(signature.getReturnType()),
-                    names.isEmpty() ? Call.WITHOUT_ARGUMENTS : Call.WITH_ARGUMENTS,
+                    parameterList + displayName(signature.getReturnType()),
+                    parameterNames.isEmpty() ? Call.WITHOUT_ARGUMENTS : Call.WITH_ARGUMENTS,
                     doc);
         }
 
         /// Returns the parameter names known to javac, with an empty string for each unknown one.
-        private static List<String> compiledNames(ExecutableElement method) {
+        private static List<String> compiledParameterNames(ExecutableElement method) {
             return method.getParameters().stream()
-                    .map(it -> it.getSimpleName().toString())
-                    .map(it -> SYNTHETIC_NAME.matcher(it).matches() ? "" : it)
+                    .map(parameter -> parameter.getSimpleName().toString())
+                    .map(parameter ->
+                            SYNTHETIC_PARAMETER_NAME.matcher(parameter).matches() ? "" : parameter)
                     .toList();
         }
 
-        /// Returns the method's type, with the type arguments of `receiver` substituted.
+        /// Returns the method's type, with the type arguments of `receiverType` substituted.
         private ExecutableType signature(
-                ExecutableElement method, @Nullable DeclaredType receiver) {
-            if (receiver != null && !method.getModifiers().contains(Modifier.STATIC)) {
-                var substituted = resolvedSources.task().getTypes().asMemberOf(receiver, method);
-                if (substituted.getKind() == TypeKind.EXECUTABLE) {
-                    return (ExecutableType) substituted;
+                ExecutableElement method, @Nullable DeclaredType receiverType) {
+            if (receiverType != null && !method.getModifiers().contains(Modifier.STATIC)) {
+                var substitutedType =
+                        resolvedSources.task().getTypes().asMemberOf(receiverType, method);
+                if (substitutedType.getKind() == TypeKind.EXECUTABLE) {
+                    return (ExecutableType) substitutedType;
                 }
             }
             return (ExecutableType) method.asType();
         }
 
         private static String displayName(TypeMirror type) {
-            return PACKAGE.matcher(type.toString()).replaceAll("");
+            return PACKAGE_PREFIX.matcher(type.toString()).replaceAll("");
         }
     }
 
     /// Finds the syntax node of the identifier being completed.
-    private static final class MarkerFinder
+    private static final class CaretMarkerFinder
             extends TreePathScanner<@Nullable TreePath, @Nullable Void> {
 
         @Override
@@ -325,8 +340,9 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         @Override
-        public @Nullable TreePath reduce(@Nullable TreePath one, @Nullable TreePath other) {
-            return one == null ? other : one;
+        public @Nullable TreePath reduce(
+                @Nullable TreePath firstPath, @Nullable TreePath secondPath) {
+            return firstPath == null ? secondPath : firstPath;
         }
     }
 }

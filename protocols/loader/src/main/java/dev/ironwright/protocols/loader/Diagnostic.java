@@ -16,11 +16,11 @@ public record Diagnostic(String file, int line, int column, String message, Stri
     /// Creates a diagnostic for a line of a file. For internal use; this member is not public
     /// API.
     public static Diagnostic of(SourceFile file, int line, int column, String message) {
-        return new Diagnostic(file.name(), line, column, message, file.line(line));
+        return new Diagnostic(file.name(), line, column, message, file.lineText(line));
     }
 
-    /// `file:line:column: message`, the source line with a caret under the column, and the message's
-    /// further lines when it has some.
+    /// `file:line:column: message`, the source line with a caret under the column, and the
+    /// message's further lines when it has some.
     public String render() {
         var firstLine = message.lines().findFirst().orElse("");
         var text = new StringBuilder(location()).append(": ").append(firstLine);

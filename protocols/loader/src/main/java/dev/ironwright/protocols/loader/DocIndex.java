@@ -33,78 +33,91 @@ final class DocIndex {
 
     /// The documentation of one declaration.
     ///
-    /// @param parameters a method's parameter names
-    record Entry(String doc, List<String> parameters) {}
+    /// @param parameterNames a method's parameter names
+    record DocEntry(String doc, List<String> parameterNames) {}
 
-    private final Map<String, Entry> entries = new HashMap<>();
+    private final Map<String, DocEntry> entriesBySignature = new HashMap<>();
 
-    DocIndex(Iterable<? extends CompilationUnitTree> units, DocTrees trees) {
-        for (var unit : units) {
-            var prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
+    DocIndex(Iterable<? extends CompilationUnitTree> compilationUnits, DocTrees docTrees) {
+        for (var unit : compilationUnits) {
+            var packagePrefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
             for (var declaration : unit.getTypeDecls()) {
                 if (declaration instanceof ClassTree type) {
                     var path = new TreePath(new TreePath(unit), type);
-                    addType(prefix + type.getSimpleName(), path, trees);
+                    addType(packagePrefix + type.getSimpleName(), path, docTrees);
                 }
             }
         }
     }
 
     /// Returns the entry for a type or member, if one of the files declares it.
-    Optional<Entry> find(Element element) {
+    Optional<DocEntry> find(Element element) {
         if (element instanceof TypeElement type) {
-            return Optional.ofNullable(entries.get(type.getQualifiedName().toString()));
+            return Optional.ofNullable(entriesBySignature.get(type.getQualifiedName().toString()));
         }
-        if (!(element.getEnclosingElement() instanceof TypeElement owner)) {
+        if (!(element.getEnclosingElement() instanceof TypeElement declaringType)) {
             return Optional.empty();
         }
-        var key = owner.getQualifiedName() + "#" + element.getSimpleName();
+        var signatureKey = declaringType.getQualifiedName() + "#" + element.getSimpleName();
         if (element instanceof ExecutableElement method) {
-            key += method.getParameters().stream().map(it -> name(it.asType())).toList();
+            signatureKey +=
+                    method.getParameters().stream()
+                            .map(parameter -> simpleTypeName(parameter.asType()))
+                            .toList();
         }
-        return Optional.ofNullable(entries.get(key));
+        return Optional.ofNullable(entriesBySignature.get(signatureKey));
     }
 
-    private void addType(String name, TreePath path, DocTrees trees) {
-        var typeDoc = DocSummary.of(trees.getDocCommentTree(path), trees);
-        entries.put(name, new Entry(typeDoc.text(), List.of()));
+    private void addType(String qualifiedName, TreePath path, DocTrees docTrees) {
+        var typeDoc = DocSummary.of(docTrees.getDocCommentTree(path), docTrees);
+        entriesBySignature.put(qualifiedName, new DocEntry(typeDoc.text(), List.of()));
         for (var member : ((ClassTree) path.getLeaf()).getMembers()) {
             var memberPath = new TreePath(path, member);
             if (member instanceof ClassTree nestedClass) {
-                addType(name + "." + nestedClass.getSimpleName(), memberPath, trees);
+                addType(qualifiedName + "." + nestedClass.getSimpleName(), memberPath, docTrees);
                 continue;
             }
-            var doc = DocSummary.of(trees.getDocCommentTree(memberPath), trees).text();
+            var doc = DocSummary.of(docTrees.getDocCommentTree(memberPath), docTrees).text();
             if (member instanceof MethodTree method) {
                 var parameters = method.getParameters();
-                var types = parameters.stream().map(it -> name(it.getType())).toList();
-                var names = parameters.stream().map(it -> it.getName().toString()).toList();
-                entries.put(name + "#" + method.getName() + types, new Entry(doc, names));
+                var parameterTypeNames =
+                        parameters.stream()
+                                .map(parameter -> simpleTypeName(parameter.getType()))
+                                .toList();
+                var parameterNames =
+                        parameters.stream()
+                                .map(parameter -> parameter.getName().toString())
+                                .toList();
+                entriesBySignature.put(
+                        qualifiedName + "#" + method.getName() + parameterTypeNames,
+                        new DocEntry(doc, parameterNames));
             } else if (member instanceof VariableTree field) {
                 // A record's @param tag describes both the field and its implicit accessor.
-                var component = typeDoc.parameters().get(field.getName().toString());
-                var entry = new Entry(component == null ? doc : component, List.of());
-                entries.put(name + "#" + field.getName(), entry);
-                entries.putIfAbsent(name + "#" + field.getName() + List.of(), entry);
+                var componentDoc = typeDoc.parameterDescriptions().get(field.getName().toString());
+                var docEntry = new DocEntry(componentDoc == null ? doc : componentDoc, List.of());
+                entriesBySignature.put(qualifiedName + "#" + field.getName(), docEntry);
+                entriesBySignature.putIfAbsent(
+                        qualifiedName + "#" + field.getName() + List.of(), docEntry);
             }
         }
     }
 
-    private static String name(Tree type) {
+    private static String simpleTypeName(Tree type) {
         return switch (type) {
-            case ParameterizedTypeTree generic -> name(generic.getType());
-            case AnnotatedTypeTree annotated -> name(annotated.getUnderlyingType());
-            case ArrayTypeTree array -> name(array.getType()) + "[]";
-            case MemberSelectTree qualified -> qualified.getIdentifier().toString();
+            case ParameterizedTypeTree genericType -> simpleTypeName(genericType.getType());
+            case AnnotatedTypeTree annotatedType ->
+                    simpleTypeName(annotatedType.getUnderlyingType());
+            case ArrayTypeTree arrayType -> simpleTypeName(arrayType.getType()) + "[]";
+            case MemberSelectTree qualifiedType -> qualifiedType.getIdentifier().toString();
             default -> type.toString();
         };
     }
 
-    private static String name(TypeMirror type) {
+    private static String simpleTypeName(TypeMirror type) {
         return switch (type.getKind()) {
             case DECLARED, ERROR -> ((DeclaredType) type).asElement().getSimpleName().toString();
             case TYPEVAR -> ((TypeVariable) type).asElement().getSimpleName().toString();
-            case ARRAY -> name(((ArrayType) type).getComponentType()) + "[]";
+            case ARRAY -> simpleTypeName(((ArrayType) type).getComponentType()) + "[]";
             default -> type.toString();
         };
     }

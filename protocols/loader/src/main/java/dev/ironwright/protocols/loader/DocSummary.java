@@ -23,55 +23,60 @@ import java.util.stream.Collectors;
 
 /// The first paragraph and the `@param` tags of a doc comment, as plain text.
 ///
-/// @param parameters the descriptions by parameter name, in the comment's order
-record DocSummary(String paragraph, Map<String, String> parameters) {
+/// @param parameterDescriptions the descriptions by parameter name, in the comment's order
+record DocSummary(String firstParagraph, Map<String, String> parameterDescriptions) {
 
     private static final Pattern PARAGRAPH_BREAK = Pattern.compile("\\n\\s*\\n");
 
-    static DocSummary of(@Nullable DocCommentTree comment, DocTrees trees) {
+    static DocSummary of(@Nullable DocCommentTree comment, DocTrees docTrees) {
         if (comment == null) {
             return new DocSummary("", Map.of());
         }
-        var parameters = new LinkedHashMap<String, String>();
+        var parameterDescriptions = new LinkedHashMap<String, String>();
         for (var tag : comment.getBlockTags()) {
-            if (tag instanceof ParamTree param && !param.isTypeParameter()) {
-                parameters.put(
-                        param.getName().toString(), paragraph(param.getDescription(), trees));
+            if (tag instanceof ParamTree paramTag && !paramTag.isTypeParameter()) {
+                parameterDescriptions.put(
+                        paramTag.getName().toString(),
+                        firstParagraphOf(paramTag.getDescription(), docTrees));
             }
         }
-        return new DocSummary(paragraph(comment.getFullBody(), trees), parameters);
+        return new DocSummary(
+                firstParagraphOf(comment.getFullBody(), docTrees), parameterDescriptions);
     }
 
     /// Returns the paragraph, followed by one line for each parameter.
     String text() {
-        var text = new StringBuilder(paragraph);
-        parameters.forEach((name, description) -> text.append("\n" + name + ": " + description));
+        var text = new StringBuilder(firstParagraph);
+        parameterDescriptions.forEach(
+                (name, description) -> text.append("\n" + name + ": " + description));
         return text.toString().strip();
     }
 
-    private static String paragraph(List<? extends DocTree> docNodes, DocTrees trees) {
+    private static String firstParagraphOf(List<? extends DocTree> docNodes, DocTrees docTrees) {
         return PARAGRAPH_BREAK
-                .split(plainText(docNodes, trees).strip(), 2)[0]
+                .split(plainText(docNodes, docTrees).strip(), 2)[0]
                 .replaceAll("\\s+", " ")
                 .strip();
     }
 
-    private static String plainText(List<? extends DocTree> docNodes, DocTrees trees) {
+    private static String plainText(List<? extends DocTree> docNodes, DocTrees docTrees) {
         return docNodes.stream()
-                .map(docNode -> plainText(docNode, trees))
+                .map(docNode -> plainText(docNode, docTrees))
                 .collect(Collectors.joining());
     }
 
-    private static String plainText(DocTree docNode, DocTrees trees) {
+    private static String plainText(DocTree docNode, DocTrees docTrees) {
         return switch (docNode) {
             case TextTree text -> text.getBody();
             case RawTextTree markdown -> markdown.getContent().replace("`", "");
-            case LiteralTree code -> code.getBody().getBody();
-            case EntityTree entity -> Objects.requireNonNullElse(trees.getCharacters(entity), "");
+            case LiteralTree literalTag -> literalTag.getBody().getBody();
+            case EntityTree entity ->
+                    Objects.requireNonNullElse(docTrees.getCharacters(entity), "");
             case LinkTree link when link.getLabel().isEmpty() ->
                     String.valueOf(link.getReference()).replaceFirst("^#", "").replace('#', '.');
-            case LinkTree link -> plainText(link.getLabel(), trees);
-            case ReturnTree result -> "Returns " + plainText(result.getDescription(), trees) + ".";
+            case LinkTree link -> plainText(link.getLabel(), docTrees);
+            case ReturnTree returnTag ->
+                    "Returns " + plainText(returnTag.getDescription(), docTrees) + ".";
             case StartElementTree tag when tag.getName().toString().matches("(?i)p|pre|ul|ol") ->
                     "\n\n";
             default -> "";

@@ -4,8 +4,8 @@ import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 
 import dev.ironwright.protocols.loader.internal.instrument.ExactCallRewriter;
-import dev.ironwright.protocols.loader.internal.instrument.StableCollections;
-import dev.ironwright.protocols.loader.internal.instrument.WrapAround;
+import dev.ironwright.protocols.loader.internal.instrument.StableCollectionRewriter;
+import dev.ironwright.protocols.loader.internal.instrument.WrapAroundAnalysis;
 import dev.ironwright.protocols.model.Exact;
 
 import java.io.IOException;
@@ -35,14 +35,14 @@ import java.util.Map;
 /// Rewrites a model's bytecode so that integer overflow throws an `ArithmeticException`.
 ///
 /// Wrap-around is assumed to be intended, and is preserved, in `hashCode` and in the operands
-/// of bitwise operations; see [WrapAround].
+/// of bitwise operations; see [WrapAroundAnalysis].
 public final class ExactArithmetic {
 
-    private static final ClassDesc MATH = ClassDesc.of("java.lang.Math");
-    private static final ClassDesc EXACT = ClassDesc.of(Exact.class.getName());
-    private static final String LAMBDA_OF_HASH_CODE = "lambda$hashCode$";
+    private static final ClassDesc MATH_CLASS = ClassDesc.of("java.lang.Math");
+    private static final ClassDesc EXACT_CLASS = ClassDesc.of(Exact.class.getName());
+    private static final String HASH_CODE_LAMBDA_PREFIX = "lambda$hashCode$";
 
-    private static final Map<Opcode, String> OPERATIONS =
+    private static final Map<Opcode, String> EXACT_METHOD_BY_OPCODE =
             Map.ofEntries(
                     Map.entry(Opcode.IADD, "addExact"),
                     Map.entry(Opcode.LADD, "addExact"),
@@ -55,7 +55,7 @@ public final class ExactArithmetic {
                     Map.entry(Opcode.INEG, "negateExact"),
                     Map.entry(Opcode.LNEG, "negateExact"));
 
-    private static final Map<Opcode, String> CASTS =
+    private static final Map<Opcode, String> CAST_METHOD_BY_OPCODE =
             Map.of(
                     Opcode.L2I, "toInt",
                     Opcode.F2I, "toInt",
@@ -68,22 +68,23 @@ public final class ExactArithmetic {
 
     private ExactArithmetic() {}
 
-    /// Returns the class with exact arithmetic and with [StableCollections].
+    /// Returns the class with exact arithmetic and with [StableCollectionRewriter].
     ///
-    /// @param classes provides the class files of the types that the code uses; stack maps need
+    /// @param classLoader provides the class files of the types that the code uses; stack maps need
     ///     their common superclasses
     /// For internal use; this member is not public API.
-    public static byte[] in(byte[] classFile, ClassLoader classes) {
-        var hierarchy =
-                ClassHierarchyResolver.ofResourceParsing(classes)
+    public static byte[] in(byte[] classFile, ClassLoader classLoader) {
+        var hierarchyResolver =
+                ClassHierarchyResolver.ofResourceParsing(classLoader)
                         .orElse(ClassHierarchyResolver.defaultResolver())
                         .cached();
-        var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
-        var stableClassFile = StableCollections.in(classFile, file);
-        var type = file.parse(stableClassFile);
-        return type.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
-                ? file.transformClass(type, transform())
-                : stableClassFile;
+        var classFileContext =
+                ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchyResolver));
+        var stabilizedBytes = StableCollectionRewriter.rewrite(classFile, classFileContext);
+        var classModel = classFileContext.parse(stabilizedBytes);
+        return classModel.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
+                ? classFileContext.transformClass(classModel, overflowCheckTransform())
+                : stabilizedBytes;
     }
 
     /// Rewrites the class files in these folders. The build runs this for the built-in
@@ -91,25 +92,27 @@ public final class ExactArithmetic {
     /// claim hashes.
     public static void main(String[] folders) throws IOException {
         for (var folder : folders) {
-            var root = new URL[] {Path.of(folder).toUri().toURL()};
-            try (var classes = new URLClassLoader(root, ExactArithmetic.class.getClassLoader());
+            var classPathUrls = new URL[] {Path.of(folder).toUri().toURL()};
+            try (var classLoader =
+                            new URLClassLoader(
+                                    classPathUrls, ExactArithmetic.class.getClassLoader());
                     var files = Files.walk(Path.of(folder))) {
-                for (var path : files.filter(it -> it.toString().endsWith(".class")).toList()) {
-                    rewriteFile(path, classes);
+                for (var path : files.filter(file -> file.toString().endsWith(".class")).toList()) {
+                    rewriteFile(path, classLoader);
                 }
             }
         }
     }
 
-    private static void rewriteFile(Path path, ClassLoader classes) throws IOException {
+    private static void rewriteFile(Path path, ClassLoader classLoader) throws IOException {
         var name = path.getFileName().toString();
         var originalCopy = path.resolveSibling(name.replaceFirst("class$", "compiled"));
         var oldBytes = Files.readAllBytes(path);
         if (Files.exists(originalCopy)
-                && Arrays.equals(oldBytes, in(Files.readAllBytes(originalCopy), classes))) {
+                && Arrays.equals(oldBytes, in(Files.readAllBytes(originalCopy), classLoader))) {
             return;
         }
-        var newBytes = in(oldBytes, classes);
+        var newBytes = in(oldBytes, classLoader);
         if (Arrays.equals(oldBytes, newBytes)) {
             Files.deleteIfExists(originalCopy);
         } else {
@@ -118,16 +121,17 @@ public final class ExactArithmetic {
         }
     }
 
-    private static ClassTransform transform() {
+    private static ClassTransform overflowCheckTransform() {
         return (builder, element) -> {
             if (element instanceof MethodModel method && needsOverflowChecks(method)) {
                 builder.transformMethod(
                         method,
-                        (methodBuilder, part) -> {
-                            if (part instanceof CodeModel code) {
-                                methodBuilder.withCode(out -> rewrite(code, out));
+                        (methodBuilder, methodElement) -> {
+                            if (methodElement instanceof CodeModel code) {
+                                methodBuilder.withCode(
+                                        codeBuilder -> rewriteCode(code, codeBuilder));
                             } else {
-                                methodBuilder.with(part);
+                                methodBuilder.with(methodElement);
                             }
                         });
             } else {
@@ -139,7 +143,7 @@ public final class ExactArithmetic {
     private static boolean needsOverflowChecks(MethodModel method) {
         var name = method.methodName().stringValue();
         return !name.equals("hashCode")
-                && !name.startsWith(LAMBDA_OF_HASH_CODE)
+                && !name.startsWith(HASH_CODE_LAMBDA_PREFIX)
                 && method.code().stream()
                         .flatMap(CodeModel::elementStream)
                         .anyMatch(ExactArithmetic::mayOverflow);
@@ -148,59 +152,76 @@ public final class ExactArithmetic {
     private static boolean mayOverflow(CodeElement element) {
         return switch (element) {
             case IncrementInstruction _ -> true;
-            case OperatorInstruction it -> OPERATIONS.containsKey(it.opcode());
-            case ConvertInstruction it -> CASTS.containsKey(it.opcode());
-            case InvokeInstruction it -> ExactCallRewriter.of(it).isPresent();
-            case InvokeDynamicInstruction it -> ExactCallRewriter.of(it).isPresent();
+            case OperatorInstruction instruction ->
+                    EXACT_METHOD_BY_OPCODE.containsKey(instruction.opcode());
+            case ConvertInstruction instruction ->
+                    CAST_METHOD_BY_OPCODE.containsKey(instruction.opcode());
+            case InvokeInstruction instruction ->
+                    ExactCallRewriter.exactCallEmitter(instruction).isPresent();
+            case InvokeDynamicInstruction instruction ->
+                    ExactCallRewriter.exactCallEmitter(instruction).isPresent();
             default -> false;
         };
     }
 
-    private static void rewrite(CodeModel code, CodeBuilder out) {
-        var wrapping = new WrapAround(code);
-        int index = 0;
+    private static void rewriteCode(CodeModel code, CodeBuilder codeBuilder) {
+        var wrapAround = new WrapAroundAnalysis(code);
+        int elementIndex = 0;
         for (var element : code) {
-            if (!(element instanceof Instruction) || wrapping.isAllowedAt(index)) {
-                out.with(element);
+            if (!(element instanceof Instruction) || wrapAround.allowsWrapAroundAt(elementIndex)) {
+                codeBuilder.with(element);
             } else {
-                writeExact(element, out);
+                writeExactInstruction(element, codeBuilder);
             }
-            index++;
+            elementIndex++;
         }
     }
 
-    private static void writeExact(CodeElement element, CodeBuilder out) {
+    private static void writeExactInstruction(CodeElement element, CodeBuilder codeBuilder) {
         switch (element) {
-            case IncrementInstruction it ->
-                    out.iload(it.slot())
-                            .loadConstant(it.constant())
+            case IncrementInstruction instruction ->
+                    codeBuilder
+                            .iload(instruction.slot())
+                            .loadConstant(instruction.constant())
                             .invokestatic(
-                                    MATH, "addExact", MethodTypeDesc.of(CD_int, CD_int, CD_int))
-                            .istore(it.slot());
-            case OperatorInstruction it when OPERATIONS.containsKey(it.opcode()) ->
-                    writeExactOperator(it, out);
-            case ConvertInstruction it when CASTS.containsKey(it.opcode()) ->
-                    out.invokestatic(
-                            EXACT,
-                            CASTS.get(it.opcode()),
+                                    MATH_CLASS,
+                                    "addExact",
+                                    MethodTypeDesc.of(CD_int, CD_int, CD_int))
+                            .istore(instruction.slot());
+            case OperatorInstruction instruction
+                    when EXACT_METHOD_BY_OPCODE.containsKey(instruction.opcode()) ->
+                    writeExactOperator(instruction, codeBuilder);
+            case ConvertInstruction instruction
+                    when CAST_METHOD_BY_OPCODE.containsKey(instruction.opcode()) ->
+                    codeBuilder.invokestatic(
+                            EXACT_CLASS,
+                            CAST_METHOD_BY_OPCODE.get(instruction.opcode()),
                             MethodTypeDesc.of(
-                                    it.toType().upperBound(), it.fromType().upperBound()));
-            case InvokeInstruction it ->
-                    ExactCallRewriter.of(it)
-                            .ifPresentOrElse(call -> call.accept(out), () -> out.with(it));
-            case InvokeDynamicInstruction it ->
-                    ExactCallRewriter.of(it)
-                            .ifPresentOrElse(call -> call.accept(out), () -> out.with(it));
-            default -> out.with(element);
+                                    instruction.toType().upperBound(),
+                                    instruction.fromType().upperBound()));
+            case InvokeInstruction instruction ->
+                    ExactCallRewriter.exactCallEmitter(instruction)
+                            .ifPresentOrElse(
+                                    exactCallWriter -> exactCallWriter.accept(codeBuilder),
+                                    () -> codeBuilder.with(instruction));
+            case InvokeDynamicInstruction instruction ->
+                    ExactCallRewriter.exactCallEmitter(instruction)
+                            .ifPresentOrElse(
+                                    exactCallWriter -> exactCallWriter.accept(codeBuilder),
+                                    () -> codeBuilder.with(instruction));
+            default -> codeBuilder.with(element);
         }
     }
 
-    private static void writeExactOperator(OperatorInstruction it, CodeBuilder out) {
-        var type = it.typeKind().upperBound().equals(CD_long) ? CD_long : CD_int;
-        var isUnary = it.opcode() == Opcode.INEG || it.opcode() == Opcode.LNEG;
-        out.invokestatic(
-                MATH,
-                OPERATIONS.get(it.opcode()),
-                isUnary ? MethodTypeDesc.of(type, type) : MethodTypeDesc.of(type, type, type));
+    private static void writeExactOperator(
+            OperatorInstruction instruction, CodeBuilder codeBuilder) {
+        var operandType = instruction.typeKind().upperBound().equals(CD_long) ? CD_long : CD_int;
+        var isUnary = instruction.opcode() == Opcode.INEG || instruction.opcode() == Opcode.LNEG;
+        codeBuilder.invokestatic(
+                MATH_CLASS,
+                EXACT_METHOD_BY_OPCODE.get(instruction.opcode()),
+                isUnary
+                        ? MethodTypeDesc.of(operandType, operandType)
+                        : MethodTypeDesc.of(operandType, operandType, operandType));
     }
 }

@@ -1,10 +1,10 @@
 package dev.ironwright.protocols.loader;
 
-import dev.ironwright.protocols.loader.internal.lint.ImpureCalls;
+import dev.ironwright.protocols.loader.internal.lint.ImpureCallCheck;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.DeclaredType;
 import dev.ironwright.protocols.loader.internal.source.ParsedFile;
-import dev.ironwright.protocols.loader.internal.source.TypeNames;
+import dev.ironwright.protocols.loader.internal.source.TypeNameResolver;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ import javax.tools.JavaFileObject;
 record ExpressionCompiler(
         DeclaredType enclosingType, List<SourceFile> sources, List<Path> extraClassPath) {
 
-    private static final String WRAPPER_NAME = "Expression__";
+    private static final String WRAPPER_CLASS_NAME = "Expression__";
 
-    private static final List<String> OPTIONS = List.of("-proc:none", "-nowarn");
+    private static final List<String> JAVAC_OPTIONS = List.of("-proc:none", "-nowarn");
 
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
@@ -34,73 +34,79 @@ record ExpressionCompiler(
     private static final String PRIVATE_ACCESS_ERROR = "compiler.err.report.access";
 
     /// The class file of a `Function<List<?>, ?>`.
-    byte[] compile(String expression, Map<String, String> variables) {
-        var text = enclosingType.in().file().text();
-        int end = closingBraceOffset(text);
-        var head = text.substring(0, end) + wrapperPrefix(variables);
-        var tail = "\n; } }" + text.substring(end);
+    byte[] compile(String expression, Map<String, String> variableTypesByName) {
+        var text = enclosingType.parsedFile().file().text();
+        int closingBraceOffset = closingBraceOffset(text);
+        var sourcePrefix =
+                text.substring(0, closingBraceOffset) + wrapperPrefix(variableTypesByName);
+        var sourceSuffix = "\n; } }" + text.substring(closingBraceOffset);
         var rewrittenExpression = expression;
         while (true) {
             var file =
                     new SourceFile(
-                            enclosingType.in().file().name(), head + rewrittenExpression + tail);
+                            enclosingType.parsedFile().file().name(),
+                            sourcePrefix + rewrittenExpression + sourceSuffix);
             var result = compile(file);
             if (result.succeeded()) {
-                rejectImpureCalls(file, head.length());
+                rejectImpureCalls(file, sourcePrefix.length());
                 return expressionClass(result.classes());
             }
             var error = firstError(result.messages());
-            int errorEnd = Math.toIntExact(error.getEndPosition()) - head.length();
+            int errorEndOffset = Math.toIntExact(error.getEndPosition()) - sourcePrefix.length();
             if (!error.getCode().equals(PRIVATE_ACCESS_ERROR)
-                    || errorEnd <= 0
-                    || errorEnd > rewrittenExpression.length()) {
+                    || errorEndOffset <= 0
+                    || errorEndOffset > rewrittenExpression.length()) {
                 throw new LoadException(messageOf(error));
             }
             // Only the file that declares a record reads its fields by name; others call the
             // accessor.
             rewrittenExpression =
-                    rewrittenExpression.substring(0, errorEnd)
+                    rewrittenExpression.substring(0, errorEndOffset)
                             + "()"
-                            + rewrittenExpression.substring(errorEnd);
+                            + rewrittenExpression.substring(errorEndOffset);
         }
     }
 
-    private String wrapperPrefix(Map<String, String> variables) {
-        var head = new StringBuilder();
-        head.append("static final class ").append(WRAPPER_NAME);
-        head.append(" implements java.util.function.Function<java.util.List<?>, Object> {");
-        head.append(" @Override @SuppressWarnings(\"unchecked\")");
-        head.append(" public Object apply(java.util.List<?> values__) {");
+    private String wrapperPrefix(Map<String, String> variableTypesByName) {
+        var prefixBuilder = new StringBuilder();
+        prefixBuilder.append("static final class ").append(WRAPPER_CLASS_NAME);
+        prefixBuilder.append(
+                " implements java.util.function.Function<java.util.List<?>, Object> {");
+        prefixBuilder.append(" @Override @SuppressWarnings(\"unchecked\")");
+        prefixBuilder.append(" public Object apply(java.util.List<?> values__) {");
         int index = 0;
-        for (var variable : variables.entrySet()) {
-            head.append(" final ").append(variable.getValue()).append(' ');
-            head.append(variable.getKey()).append(" = (").append(variable.getValue());
-            head.append(") values__.get(").append(index++).append(");");
+        for (var variable : variableTypesByName.entrySet()) {
+            prefixBuilder.append(" final ").append(variable.getValue()).append(' ');
+            prefixBuilder.append(variable.getKey()).append(" = (").append(variable.getValue());
+            prefixBuilder.append(") values__.get(").append(index++).append(");");
         }
-        return head.append(" return\n").toString();
+        return prefixBuilder.append(" return\n").toString();
     }
 
     private MemoryCompiler.Result compile(SourceFile editedFile) {
         var allSources = new ArrayList<SourceFile>();
         allSources.add(editedFile);
         sources.stream()
-                .filter(file -> !file.equals(enclosingType.in().file()))
+                .filter(file -> !file.equals(enclosingType.parsedFile().file()))
                 .forEach(allSources::add);
-        var classPath = new ArrayList<>(ClassPath.ofModels());
+        var classPath = new ArrayList<>(ClassPath.modelLibraries());
         classPath.addAll(extraClassPath);
-        return new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY).compile(allSources);
+        return new MemoryCompiler(JAVAC_OPTIONS, classPath, MemoryCompiler.Names.ANY)
+                .compile(allSources);
     }
 
     /// Throws a [LoadException] if the expression uses a clock, randomness, threads or I/O.
     private void rejectImpureCalls(SourceFile editedFile, int expressionOffset) {
-        var precedingLines =
+        var precedingLineCount =
                 LINE_END.matcher(editedFile.text().substring(0, expressionOffset))
                         .results()
                         .count();
         var parsedFile = ParsedFile.of(editedFile);
-        ImpureCalls.in(parsedFile, new TypeNames(parsedFile, MemoryCompiler.class.getClassLoader()))
+        ImpureCallCheck.findErrors(
+                        parsedFile,
+                        new TypeNameResolver(parsedFile, MemoryCompiler.class.getClassLoader()))
                 .stream()
-                .filter(error -> error.site().line() > precedingLines)
+                .filter(error -> error.site().line() > precedingLineCount)
                 .findFirst()
                 .ifPresent(error -> {
                     throw new LoadException(error.what());
@@ -110,7 +116,8 @@ record ExpressionCompiler(
     private static byte[] expressionClass(Map<String, byte[]> classes) {
         var wrapperClasses =
                 classes.entrySet().stream()
-                        .filter(each -> each.getKey().contains("$" + WRAPPER_NAME))
+                        .filter(classEntry ->
+                                classEntry.getKey().contains("$" + WRAPPER_CLASS_NAME))
                         .map(Map.Entry::getValue)
                         .toList();
         if (wrapperClasses.size() != 1) {
@@ -122,7 +129,7 @@ record ExpressionCompiler(
     private static Diagnostic<? extends JavaFileObject> firstError(
             List<Diagnostic<? extends JavaFileObject>> messages) {
         return messages.stream()
-                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
                 .findFirst()
                 .orElseThrow();
     }
@@ -133,19 +140,22 @@ record ExpressionCompiler(
         var lines = error.getMessage(Locale.ENGLISH).lines().map(String::strip);
         return String.join(
                 "\n",
-                lines.filter(line -> !line.startsWith("location:") || !line.contains(WRAPPER_NAME))
+                lines.filter(line ->
+                                !line.startsWith("location:") || !line.contains(WRAPPER_CLASS_NAME))
                         .map(line -> line.replaceAll("\\s+", " "))
                         .toList());
     }
 
     /// Returns the offset of the closing brace of the enclosing class.
     private int closingBraceOffset(String text) {
-        var brace = enclosingType.tree().getEnd().orElseThrow();
-        var lines = LINE_END.matcher(text);
-        int start = 0;
-        for (int line = 1; line < brace.line && lines.find(); line++) {
-            start = lines.end();
+        var bracePosition = enclosingType.declaration().getEnd().orElseThrow();
+        var lineEndMatcher = LINE_END.matcher(text);
+        int lineStartOffset = 0;
+        for (int lineNumber = 1;
+                lineNumber < bracePosition.line && lineEndMatcher.find();
+                lineNumber++) {
+            lineStartOffset = lineEndMatcher.end();
         }
-        return start + brace.column - 1;
+        return lineStartOffset + bracePosition.column - 1;
     }
 }

@@ -24,15 +24,16 @@ public final class Library {
 
         /// The first sentence of the class's doc comment; empty when it has none.
         public String summary() {
-            return files().main()
-                    .flatMap(file -> DocComment.ofClass(file.lines(), type.getSimpleName()))
+            return packageFiles()
+                    .main()
+                    .flatMap(file -> DocComment.classDocText(file.lines(), type.getSimpleName()))
                     .map(DocComment::firstSentence)
                     .orElse("");
         }
 
         /// Returns the protocol's seeded bugs and configurations, sorted by name.
         public List<Variant> variants() {
-            return files().variants().stream()
+            return packageFiles().variants().stream()
                     .map(VariantPatch::read)
                     .map(VariantPatch::variant)
                     .toList();
@@ -40,10 +41,10 @@ public final class Library {
 
         /// Returns the protocol's scenario files, sorted by name.
         public List<SourceFile> scenarios() {
-            return files().scenarios();
+            return packageFiles().scenarios();
         }
 
-        PackageFiles files() {
+        PackageFiles packageFiles() {
             return new PackageFiles(type);
         }
     }
@@ -59,8 +60,8 @@ public final class Library {
     }
 
     @SuppressWarnings("unchecked")
-    private static Entry entryOf(Class<?> type) {
-        return new Entry(Model.nameOf(type), (Class<? extends Protocol<?>>) type);
+    private static Entry entryOf(Class<?> protocolClass) {
+        return new Entry(Model.nameOf(protocolClass), (Class<? extends Protocol<?>>) protocolClass);
     }
 
     /// All protocols, by name.
@@ -77,7 +78,7 @@ public final class Library {
     }
 
     /// The names of all protocols.
-    List<String> names() {
+    List<String> protocolNames() {
         return entries.stream().map(Entry::name).toList();
     }
 }

@@ -23,32 +23,38 @@ import javax.lang.model.util.Elements;
 /// JDK's `src.zip`, if it is installed. Each file is parsed once.
 final class LibraryDocs {
 
-    private static final String API_SOURCES = "/META-INF/ironwright/sources/";
-    private static final Map<String, Optional<DocIndex>> INDEXES = new ConcurrentHashMap<>();
+    private static final String API_SOURCES_FOLDER = "/META-INF/ironwright/sources/";
+    private static final Map<String, Optional<DocIndex>> DOC_INDEXES_BY_FILE =
+            new ConcurrentHashMap<>();
 
     private LibraryDocs() {}
 
-    static Optional<DocIndex.Entry> find(Element element, Elements elements) {
-        var type = elements.getOutermostTypeElement(element);
-        if (type == null) {
+    static Optional<DocIndex.DocEntry> find(Element element, Elements elements) {
+        var outermostType = elements.getOutermostTypeElement(element);
+        if (outermostType == null) {
             return Optional.empty();
         }
-        var module =
-                Optional.ofNullable(elements.getModuleOf(type))
-                        .map(it -> it.getQualifiedName().toString())
+        var moduleName =
+                Optional.ofNullable(elements.getModuleOf(outermostType))
+                        .map(moduleElement -> moduleElement.getQualifiedName().toString())
                         .orElse("");
-        if (!module.isEmpty() && element instanceof TypeElement) {
+        if (!moduleName.isEmpty() && element instanceof TypeElement) {
             // A short prefix matches dozens of JDK classes, and parsing them would take seconds.
             return Optional.empty();
         }
-        var file = type.getQualifiedName().toString().replace('.', '/') + ".java";
-        return INDEXES.computeIfAbsent(file, _ -> read(module, file).map(LibraryDocs::index))
-                .flatMap(index -> index.find(element));
+        var sourcePath = outermostType.getQualifiedName().toString().replace('.', '/') + ".java";
+        return DOC_INDEXES_BY_FILE
+                .computeIfAbsent(
+                        sourcePath,
+                        _ -> readSource(moduleName, sourcePath).map(LibraryDocs::parseDocIndex))
+                .flatMap(docIndex -> docIndex.find(element));
     }
 
-    private static Optional<String> read(String module, String file) {
+    private static Optional<String> readSource(String moduleName, String sourcePath) {
         try {
-            return (module.isEmpty() ? apiSource(file) : jdkSource(module + "/" + file))
+            return (moduleName.isEmpty()
+                            ? readApiSource(sourcePath)
+                            : readJdkSource(moduleName + "/" + sourcePath))
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         } catch (IOException _) {
             // Many JDKs come without sources. Completion works without their documentation.
@@ -56,26 +62,26 @@ final class LibraryDocs {
         }
     }
 
-    private static Optional<byte[]> apiSource(String file) throws IOException {
-        try (var in = Protocol.class.getResourceAsStream(API_SOURCES + file)) {
+    private static Optional<byte[]> readApiSource(String sourcePath) throws IOException {
+        try (var in = Protocol.class.getResourceAsStream(API_SOURCES_FOLDER + sourcePath)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         }
     }
 
-    private static Optional<byte[]> jdkSource(String file) throws IOException {
-        var archive = Path.of(System.getProperty("java.home"), "lib", "src.zip");
-        try (var zip = new ZipFile(archive.toFile())) {
-            var entry = zip.getEntry(file);
+    private static Optional<byte[]> readJdkSource(String sourcePath) throws IOException {
+        var sourceArchive = Path.of(System.getProperty("java.home"), "lib", "src.zip");
+        try (var zip = new ZipFile(sourceArchive.toFile())) {
+            var entry = zip.getEntry(sourcePath);
             return entry == null
                     ? Optional.empty()
                     : Optional.of(zip.getInputStream(entry).readAllBytes());
         }
     }
 
-    private static DocIndex index(String text) {
-        return ResolvedSources.compiler()
+    private static DocIndex parseDocIndex(String sourceText) {
+        return ResolvedSources.newCompiler()
                 .read(
-                        List.of(new SourceFile("Library.java", text)),
+                        List.of(new SourceFile("Library.java", sourceText)),
                         task -> {
                             try {
                                 return new DocIndex(

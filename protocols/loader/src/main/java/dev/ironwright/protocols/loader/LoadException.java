@@ -13,7 +13,7 @@ public final class LoadException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private static final Comparator<Diagnostic> IN_ORDER =
+    private static final Comparator<Diagnostic> SOURCE_ORDER =
             comparing(Diagnostic::file)
                     .thenComparingInt(Diagnostic::line)
                     .thenComparingInt(Diagnostic::column);
@@ -23,7 +23,7 @@ public final class LoadException extends RuntimeException {
     /// @param message the problem, followed by the remedy
     public LoadException(String message, List<Diagnostic> diagnostics) {
         super(message);
-        this.diagnostics = diagnostics.stream().sorted(IN_ORDER).toList();
+        this.diagnostics = diagnostics.stream().sorted(SOURCE_ORDER).toList();
     }
 
     /// For internal use; this member is not public API.

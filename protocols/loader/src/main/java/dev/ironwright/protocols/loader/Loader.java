@@ -2,8 +2,8 @@ package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.loader.internal.instrument.ExtendedClassLoader;
 import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
-import dev.ironwright.protocols.loader.internal.lint.MistakeScan;
 import dev.ironwright.protocols.loader.internal.lint.ModelClasses;
+import dev.ironwright.protocols.loader.internal.lint.ModelErrorScan;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.Jar;
 import dev.ironwright.protocols.loader.internal.source.Libraries;
@@ -52,55 +52,60 @@ public final class Loader {
     ///
     /// @param classPath jars and class folders; the project's sources take precedence over them
     public static Loaded load(String modelName, List<Path> classPath) {
-        var libraries = Libraries.ofUser(classPath);
-        return switch (ModelName.of(modelName, Library.builtIn())) {
-            case ModelName.BuiltIn(var entry, var variant) ->
-                    variant.map(name -> loadBuiltInVariant(entry, name))
-                            .orElseGet(() -> loadBuiltIn(entry, Optional.empty()));
-            case ModelName.JavaFile(var path, var variant) ->
-                    scanAndLoad(compileJavaFile(path, variant, libraries));
-            case ModelName.Folder(var path, var variant) ->
+        var libraries = Libraries.addedByUser(classPath);
+        return switch (ModelName.parse(modelName, Library.builtIn())) {
+            case ModelName.BuiltIn(var libraryEntry, var variantName) ->
+                    variantName
+                            .map(requestedVariant ->
+                                    loadBuiltInVariant(libraryEntry, requestedVariant))
+                            .orElseGet(() -> loadBuiltIn(libraryEntry, Optional.empty()));
+            case ModelName.JavaFile(var path, var variantName) ->
+                    scanAndLoad(compileJavaFile(path, variantName, libraries));
+            case ModelName.Folder(var path, var variantName) ->
                     scanAndLoad(
-                            CompiledModel.inProject(
+                            CompiledModel.compileInProject(
                                     path.toString(),
-                                    SourceReader.sources(path),
+                                    SourceReader.readSources(path),
                                     libraries,
-                                    patch(path, variant)));
+                                    findVariantPatch(path, variantName)));
             case ModelName.JarFile(var path) -> loadJar(path, libraries);
         };
     }
 
     /// Compiles the model in a Java file, together with the project files that belong to it.
     ///
-    /// @param suffix the name of a variant, or of one of several protocols in the file
+    /// @param nameSuffix the name of a variant, or of one of several protocols in the file
     private static CompiledModel compileJavaFile(
-            Path path, Optional<String> suffix, Libraries libraries) {
-        var variant = variantSuffix(path, suffix);
+            Path path, Optional<String> nameSuffix, Libraries libraries) {
+        var variantName = variantSuffix(path, nameSuffix);
         var modelLocation =
-                variant.equals(suffix) ? path.toString() : suffix.orElseThrow() + ".java";
+                variantName.equals(nameSuffix)
+                        ? path.toString()
+                        : nameSuffix.orElseThrow() + ".java";
         var compiledModel =
-                CompiledModel.inProject(
+                CompiledModel.compileInProject(
                         modelLocation,
                         List.of(SourceReader.read(path)),
                         libraries,
-                        patch(path, variant));
-        if (!variant.equals(suffix)
+                        findVariantPatch(path, variantName));
+        if (!variantName.equals(nameSuffix)
                 && !modelLocation.equals(
-                        compiledModel.classes().protocol().getSimpleName() + ".java")) {
+                        compiledModel.classes().protocolClass().getSimpleName() + ".java")) {
             throw new LoadException(
                     "no such variant or protocol in %s: %s; check the name after the colon"
-                            .formatted(path, suffix.orElseThrow()));
+                            .formatted(path, nameSuffix.orElseThrow()));
         }
         return compiledModel;
     }
 
-    /// Returns `suffix`, the text after the colon in a model name, if it should be read as a
+    /// Returns `nameSuffix`, the text after the colon in a model name, if it should be read as a
     /// variant's name. Returns empty if it names a class in the file instead.
-    private static Optional<String> variantSuffix(Path path, Optional<String> suffix) {
-        return suffix.filter(name ->
-                SourceReader.variants(path).stream()
-                                .anyMatch(file -> file.name().endsWith("." + name + ".variant"))
-                        || !new SourceOutline(SourceReader.read(path)).declares(name));
+    private static Optional<String> variantSuffix(Path path, Optional<String> nameSuffix) {
+        return nameSuffix.filter(suffixName ->
+                SourceReader.readVariants(path).stream()
+                                .anyMatch(
+                                        file -> file.name().endsWith("." + suffixName + ".variant"))
+                        || !new SourceOutline(SourceReader.read(path)).declaresType(suffixName));
     }
 
     /// The absolute class path with which a model was loaded.
@@ -113,24 +118,25 @@ public final class Loader {
     /// The protocols in a folder and below it, as [#load(String)] takes them. Includes those that
     /// do not compile, and excludes specifications.
     public static List<String> discover(Path folder, List<Path> classPath) {
-        return ProtocolFinder.in(folder, Libraries.ofUser(classPath));
+        return ProtocolFinder.findInFolder(folder, Libraries.addedByUser(classPath));
     }
 
     /// Compiles edited sources of a loaded model, such as a mutant, with that model's class path.
     public static Loaded recompile(Model originalModel, List<SourceFile> sources) {
-        var type = originalModel.type();
+        var protocolClass = originalModel.type();
         var compiledModel =
-                CompiledModel.of(
-                        type.getSimpleName() + ".java",
+                CompiledModel.compile(
+                        protocolClass.getSimpleName() + ".java",
                         sources,
-                        Libraries.ofUser(classPath(originalModel)),
+                        Libraries.addedByUser(classPath(originalModel)),
                         Optional.empty());
-        var helpers =
-                compiledModel.classes().all().stream()
-                        .filter(each -> !each.getPackageName().equals(type.getPackageName()))
+        var helperClassNames =
+                compiledModel.classes().allClasses().stream()
+                        .filter(modelClass ->
+                                !modelClass.getPackageName().equals(protocolClass.getPackageName()))
                         .map(Class::getName)
                         .collect(Collectors.toSet());
-        return scanAndLoad(compiledModel.withHelpers(helpers));
+        return scanAndLoad(compiledModel.withHelpers(helperClassNames));
     }
 
     /// Compiles and loads the model in these sources, for an editor.
@@ -142,28 +148,28 @@ public final class Loader {
             throw new LoadException("there are no source files to compile; pass at least one");
         }
         return scanAndLoad(
-                CompiledModel.of(
+                CompiledModel.compile(
                         sources.getFirst().name(),
                         sources,
-                        Libraries.ofUser(List.of()),
+                        Libraries.addedByUser(List.of()),
                         Optional.empty()));
     }
 
     /// Applies a `.variant` file to a model's sources.
     ///
     /// @throws LoadException if the variant does not match the sources
-    public static List<SourceFile> seeded(List<SourceFile> sources, SourceFile variant) {
-        return VariantPatch.read(variant).applyTo(sources);
+    public static List<SourceFile> seeded(List<SourceFile> sources, SourceFile variantFile) {
+        return VariantPatch.read(variantFile).applyTo(sources);
     }
 
     /// Reloads a model with additional `java.util.ServiceLoader` providers.
     ///
-    /// @param classes a folder with the providers' classes and `META-INF/services`
-    public static Loaded extended(Loaded loadedModel, Path classes) throws IOException {
+    /// @param providerFolder a folder with the providers' classes and `META-INF/services`
+    public static Loaded extended(Loaded loadedModel, Path providerFolder) throws IOException {
         // The loader stays open, because it loads classes for as long as the model is used.
         var model =
-                new ExtendedClassLoader(loadedModel.model().type(), classes)
-                        .model(loadedModel.model());
+                new ExtendedClassLoader(loadedModel.model().type(), providerFolder)
+                        .reloadModel(loadedModel.model());
         return new Loaded(
                 loadedModel.name(),
                 model,
@@ -177,16 +183,21 @@ public final class Loader {
     /// @throws LoadException if the sources are missing or unreadable
     public static Sources sources(String modelName) {
         return Sources.of(
-                switch (ModelName.of(modelName, Library.builtIn())) {
-                    case ModelName.BuiltIn(var entry, var variant) ->
-                            variant.map(name -> patch(entry, name).applyTo(requireSources(entry)))
-                                    .orElseGet(() -> entry.files().sources());
-                    case ModelName.JavaFile(var path, var variant) ->
+                switch (ModelName.parse(modelName, Library.builtIn())) {
+                    case ModelName.BuiltIn(var libraryEntry, var variantName) ->
+                            variantName
+                                    .map(requestedVariant ->
+                                            findVariantPatch(libraryEntry, requestedVariant)
+                                                    .applyTo(requireSources(libraryEntry)))
+                                    .orElseGet(() -> libraryEntry.packageFiles().sources());
+                    case ModelName.JavaFile(var path, var variantName) ->
                             modelSources(
                                     List.of(SourceReader.read(path)),
-                                    patch(path, variantSuffix(path, variant)));
-                    case ModelName.Folder(var path, var variant) ->
-                            modelSources(SourceReader.sources(path), patch(path, variant));
+                                    findVariantPatch(path, variantSuffix(path, variantName)));
+                    case ModelName.Folder(var path, var variantName) ->
+                            modelSources(
+                                    SourceReader.readSources(path),
+                                    findVariantPatch(path, variantName));
                     case ModelName.JarFile(var path) -> Jar.read(path).sources();
                 });
     }
@@ -195,73 +206,77 @@ public final class Loader {
     ///
     /// @throws LoadException if the model is missing or a variant is unreadable
     public static List<Variant> configurations(String modelName) {
-        List<SourceFile> files =
-                switch (ModelName.of(modelName, Library.builtIn())) {
-                    case ModelName.BuiltIn(var entry, var _) -> entry.files().variants();
-                    case ModelName.JavaFile(var path, var _) -> SourceReader.variants(path);
-                    case ModelName.Folder(var path, var _) -> SourceReader.variants(path);
+        List<SourceFile> variantFiles =
+                switch (ModelName.parse(modelName, Library.builtIn())) {
+                    case ModelName.BuiltIn(var libraryEntry, var _) ->
+                            libraryEntry.packageFiles().variants();
+                    case ModelName.JavaFile(var path, var _) -> SourceReader.readVariants(path);
+                    case ModelName.Folder(var path, var _) -> SourceReader.readVariants(path);
                     case ModelName.JarFile _ -> List.of();
                 };
-        return files.stream()
+        return variantFiles.stream()
                 .map(file -> VariantPatch.read(file).variant())
                 .filter(Variant::isConfiguration)
                 .toList();
     }
 
-    private static Loaded loadBuiltIn(Library.Entry entry, Optional<Variant> configuration) {
-        var sources = new Sources(() -> entry.files().sources());
-        var model = Model.of(entry.type());
+    private static Loaded loadBuiltIn(Library.Entry libraryEntry, Optional<Variant> configuration) {
+        var sources = new Sources(() -> libraryEntry.packageFiles().sources());
+        var model = Model.of(libraryEntry.type());
         return new Loaded(
-                entry.name() + configuration.map(it -> ":" + it.name()).orElse(""),
-                configuration.map(it -> model.aiming(it.goals())).orElse(model),
+                libraryEntry.name() + configuration.map(variant -> ":" + variant.name()).orElse(""),
+                configuration.map(variant -> model.aiming(variant.goals())).orElse(model),
                 sources,
                 configuration,
                 List.of());
     }
 
-    private static Loaded loadBuiltInVariant(Library.Entry entry, String name) {
-        var patch = patch(entry, name);
+    private static Loaded loadBuiltInVariant(Library.Entry libraryEntry, String variantName) {
+        var patch = findVariantPatch(libraryEntry, variantName);
         if (patch.variant().isConfiguration()) {
-            return loadBuiltIn(entry, Optional.of(patch.variant()));
+            return loadBuiltIn(libraryEntry, Optional.of(patch.variant()));
         }
-        var ownClassPath = ClassPath.placeOf(entry.type()).stream().toList();
-        var texts = requireSources(entry);
+        var protocolClassPath = ClassPath.codeLocationOf(libraryEntry.type()).stream().toList();
+        var sources = requireSources(libraryEntry);
         return scanAndLoad(
-                CompiledModel.of(
-                        texts.getFirst().name(),
-                        texts,
-                        Libraries.ofProcess(ownClassPath),
+                CompiledModel.compile(
+                        sources.getFirst().name(),
+                        sources,
+                        Libraries.onProcessClassPath(protocolClassPath),
                         Optional.of(patch)));
     }
 
-    private static List<SourceFile> requireSources(Library.Entry entry) {
-        var sources = entry.files().sources();
+    private static List<SourceFile> requireSources(Library.Entry libraryEntry) {
+        var sources = libraryEntry.packageFiles().sources();
         if (sources.isEmpty()) {
             throw new LoadException(
                     ("the variant cannot be applied because the source %s.java is"
                                     + " missing; package it next to the class")
-                            .formatted(entry.type().getName()));
+                            .formatted(libraryEntry.type().getName()));
         }
         return sources;
     }
 
-    private static VariantPatch patch(Library.Entry entry, String name) {
-        return VariantPatch.named(name, entry.name(), entry.files().variants());
+    private static VariantPatch findVariantPatch(Library.Entry libraryEntry, String variantName) {
+        return VariantPatch.findByName(
+                variantName, libraryEntry.name(), libraryEntry.packageFiles().variants());
     }
 
     private static List<SourceFile> modelSources(
-            List<SourceFile> given, Optional<VariantPatch> patch) {
-        return new ModelFiles(given, Libraries.ofUser(List.of())).sources(patch);
+            List<SourceFile> initialFiles, Optional<VariantPatch> patch) {
+        return new ModelFiles(initialFiles, Libraries.addedByUser(List.of())).sources(patch);
     }
 
-    static Optional<VariantPatch> patch(Path path, Optional<String> variant) {
-        return variant.map(
-                name -> VariantPatch.named(name, path.toString(), SourceReader.variants(path)));
+    static Optional<VariantPatch> findVariantPatch(Path path, Optional<String> variantName) {
+        return variantName.map(requestedVariant ->
+                VariantPatch.findByName(
+                        requestedVariant, path.toString(), SourceReader.readVariants(path)));
     }
 
     private static Loaded loadJar(Path path, Libraries libraries) {
         var jar = Jar.read(path);
-        var classes = ModelClasses.ofJar(jar.classes(), path.toString(), libraries.added());
+        var classes =
+                ModelClasses.ofJar(jar.classFiles(), path.toString(), libraries.addedClassPath());
         return scanAndLoad(
                 new CompiledModel(jar.sources(), classes, List.of(), Optional.empty(), Set.of()));
     }
@@ -269,43 +284,47 @@ public final class Loader {
     static Loaded scanAndLoad(CompiledModel compiledModel) {
         var sources = Sources.of(compiledModel.sources());
         var variant = compiledModel.variant();
-        var scan = scan(compiledModel.classes(), sources);
+        var scanResult = scanForErrors(compiledModel.classes(), sources);
         var warnings = new ArrayList<>(compiledModel.warnings());
-        warnings.addAll(scan.warnings());
+        warnings.addAll(scanResult.warnings());
         var errors = new ArrayList<Mistake>();
-        for (var error : scan.mistakes()) {
-            if (compiledModel.tolerates(error)) {
-                warnings.add(warning(error, sources));
-            } else if (!compiledModel.isOutside(error)) {
+        for (var error : scanResult.errors()) {
+            if (compiledModel.isOnlyWarning(error)) {
+                warnings.add(toWarning(error, sources));
+            } else if (!compiledModel.isInEnclosingTest(error)) {
                 errors.add(error);
             }
         }
         if (!errors.isEmpty()) {
             throw combinedException(errors);
         }
-        var declaredModel = compiledModel.classes().model();
-        var model = variant.map(v -> declaredModel.aiming(v.goals())).orElse(declaredModel);
-        var name = model.name() + variant.map(v -> ":" + v.name()).orElse("");
-        return new Loaded(name, model, sources, variant, warnings);
+        var declaredModel = compiledModel.classes().buildModel();
+        var model =
+                variant.map(appliedVariant -> declaredModel.aiming(appliedVariant.goals()))
+                        .orElse(declaredModel);
+        var modelName =
+                model.name()
+                        + variant.map(appliedVariant -> ":" + appliedVariant.name()).orElse("");
+        return new Loaded(modelName, model, sources, variant, warnings);
     }
 
-    private static Diagnostic warning(Mistake error, Sources sources) {
-        var text =
+    private static Diagnostic toWarning(Mistake error, Sources sources) {
+        var message =
                 error.what()
                         + "; the verdict is valid only if no step or claim depends on this code";
         return sources.locate(error.site())
-                .map(span -> Diagnostic.of(span.file(), error.site().line(), 0, text))
-                .orElseGet(() -> Diagnostic.of(error.site().type(), text));
+                .map(span -> Diagnostic.of(span.file(), error.site().line(), 0, message))
+                .orElseGet(() -> Diagnostic.of(error.site().type(), message));
     }
 
-    private static MistakeScan scan(ModelClasses classes, Sources sources) {
+    private static ModelErrorScan scanForErrors(ModelClasses classes, Sources sources) {
         try {
-            return MistakeScan.of(classes, sources);
+            return ModelErrorScan.scan(classes, sources);
         } catch (LinkageError | TypeNotPresentException e) {
             throw new LoadException(
                     ("the model %s needs a class that was not found: %s; add its"
                                     + " library with --class-path")
-                            .formatted(classes.protocol().getName(), e.getMessage()),
+                            .formatted(classes.protocolClass().getName(), e.getMessage()),
                     e);
         }
     }
@@ -323,7 +342,8 @@ public final class Loader {
         var suppressedErrors =
                 Arrays.stream(exception.getSuppressed())
                         .filter(MistakeException.class::isInstance)
-                        .map(other -> ((MistakeException) other).mistake());
+                        .map(suppressedException ->
+                                ((MistakeException) suppressedException).mistake());
         return Stream.concat(Stream.of(exception.mistake()), suppressedErrors).toList();
     }
 }

@@ -72,75 +72,91 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
     /// Compiles these files together.
     ///
-    /// @param compiledClasses classes that they may use, by binary name; they come before those of libraries
+    /// @param compiledClasses classes that they may use, by binary name; they come before those
+    ///     of libraries
     public Result compile(List<SourceFile> sources, Map<String, byte[]> compiledClasses) {
         return compile(sources, sources, compiledClasses);
     }
 
-    /// Compiles only `toCompile` of a model's files. The other files are provided as classes, which
-    /// take precedence over libraries.
+    /// Compiles only `sourcesToCompile` of a model's files. The other files are provided as
+    /// classes, which take precedence over libraries.
     ///
     /// @param compiledClasses the provided classes, by binary name
     Result compile(
             List<SourceFile> sources,
-            List<SourceFile> toCompile,
+            List<SourceFile> sourcesToCompile,
             Map<String, byte[]> compiledClasses) {
-        var messages = new DiagnosticCollector<JavaFileObject>();
-        var output = new StringWriter();
-        try (var files = fileManager(messages, compiledClasses)) {
-            boolean succeeded = task(sources, toCompile, files, messages, output).call();
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        var compilerOutput = new StringWriter();
+        try (var fileManager = newFileManager(diagnostics, compiledClasses)) {
+            boolean succeeded =
+                    newCompilationTask(
+                                    sources,
+                                    sourcesToCompile,
+                                    fileManager,
+                                    diagnostics,
+                                    compilerOutput)
+                            .call();
             return new Result(
                     succeeded,
-                    succeeded ? files.classes() : Map.of(),
-                    files.origins,
-                    messages.getDiagnostics(),
-                    output.toString());
+                    succeeded ? fileManager.writtenClassFiles() : Map.of(),
+                    fileManager.sourcesByClassName,
+                    diagnostics.getDiagnostics(),
+                    compilerOutput.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Passes an unstarted compiler task for these files to `reader`, and returns its result.
-    public <T> T read(List<SourceFile> sources, Function<JavaCompiler.CompilationTask, T> reader) {
-        var messages = new DiagnosticCollector<JavaFileObject>();
-        try (var files = fileManager(messages, Map.of())) {
-            return reader.apply(task(sources, sources, files, messages, new StringWriter()));
+    /// Passes an unstarted compiler task for these files to `taskReader`, and returns its result.
+    public <T> T read(
+            List<SourceFile> sources, Function<JavaCompiler.CompilationTask, T> taskReader) {
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        try (var fileManager = newFileManager(diagnostics, Map.of())) {
+            return taskReader.apply(
+                    newCompilationTask(
+                            sources, sources, fileManager, diagnostics, new StringWriter()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /// The source that a message is about; empty when it is none that was given.
-    static Optional<SourceFile> source(JavaFileObject file) {
-        return file instanceof Source source ? Optional.of(source.file) : Optional.empty();
+    static Optional<SourceFile> sourceFileOf(JavaFileObject file) {
+        return file instanceof MemorySourceFile source
+                ? Optional.of(source.file)
+                : Optional.empty();
     }
 
-    private Files fileManager(
-            DiagnosticCollector<JavaFileObject> messages, Map<String, byte[]> compiledClasses)
+    private MemoryFileManager newFileManager(
+            DiagnosticCollector<JavaFileObject> diagnostics, Map<String, byte[]> compiledClasses)
             throws IOException {
-        var standard =
-                compiler().getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8);
+        var standardFileManager =
+                systemCompiler()
+                        .getStandardFileManager(
+                                diagnostics, Locale.ENGLISH, StandardCharsets.UTF_8);
         if (!classPath.isEmpty()) {
-            standard.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+            standardFileManager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
         }
-        return new Files(standard, compiledClasses);
+        return new MemoryFileManager(standardFileManager, compiledClasses);
     }
 
-    private JavaCompiler.CompilationTask task(
+    private JavaCompiler.CompilationTask newCompilationTask(
             List<SourceFile> sources,
-            List<SourceFile> toCompile,
-            Files files,
-            DiagnosticCollector<JavaFileObject> messages,
-            StringWriter output) {
-        var units =
+            List<SourceFile> sourcesToCompile,
+            MemoryFileManager fileManager,
+            DiagnosticCollector<JavaFileObject> diagnostics,
+            StringWriter compilerOutput) {
+        var compilationUnits =
                 IntStream.range(0, sources.size())
-                        .filter(i -> toCompile.contains(sources.get(i)))
-                        .mapToObj(i -> new Source(i, sources.get(i), names))
+                        .filter(i -> sourcesToCompile.contains(sources.get(i)))
+                        .mapToObj(i -> new MemorySourceFile(i, sources.get(i), names))
                         .toList();
-        return compiler().getTask(output, files, messages, options, null, units);
+        return systemCompiler()
+                .getTask(compilerOutput, fileManager, diagnostics, options, null, compilationUnits);
     }
 
-    static JavaCompiler compiler() {
+    static JavaCompiler systemCompiler() {
         var compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new LoadException(
@@ -151,23 +167,23 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return compiler;
     }
 
-    private static final class Source extends SimpleJavaFileObject {
+    private static final class MemorySourceFile extends SimpleJavaFileObject {
 
         private final SourceFile file;
-        private final Names names;
+        private final Names fileNameRule;
 
-        /// @param number tells files of the same name apart
-        Source(int number, SourceFile file, Names names) {
-            super(sourceUri(number, file), Kind.SOURCE);
+        /// @param sourceIndex tells files of the same name apart
+        MemorySourceFile(int sourceIndex, SourceFile file, Names fileNameRule) {
+            super(sourceUri(sourceIndex, file), Kind.SOURCE);
             this.file = file;
-            this.names = names;
+            this.fileNameRule = fileNameRule;
         }
 
         /// Returns a unique URI for a source. It ends with the file name, which stack traces
         /// show.
-        private static URI sourceUri(int number, SourceFile file) {
+        private static URI sourceUri(int sourceIndex, SourceFile file) {
             try {
-                return new URI("memory", null, "/" + number + "/" + file.simpleName(), null);
+                return new URI("memory", null, "/" + sourceIndex + "/" + file.simpleName(), null);
             } catch (URISyntaxException e) {
                 throw new IllegalArgumentException(e);
             }
@@ -179,7 +195,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
             if (kind != Kind.SOURCE) {
                 return false;
             }
-            return switch (names) {
+            return switch (fileNameRule) {
                 case ANY -> !simpleName.endsWith("-info");
                 case AS_THE_FILE -> ("/" + file.name()).endsWith("/" + simpleName + ".java");
             };
@@ -197,40 +213,43 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
     }
 
     /// A file manager that keeps the compiler's class files in memory.
-    private static final class Files extends ForwardingJavaFileManager<StandardJavaFileManager> {
+    private static final class MemoryFileManager
+            extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
-        private final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
-        private final Map<String, SourceFile> origins = new HashMap<>();
+        private final Map<String, ByteArrayOutputStream> outputsByClassName = new HashMap<>();
+        private final Map<String, SourceFile> sourcesByClassName = new HashMap<>();
         private final Map<String, byte[]> compiledClasses;
-        private final Map<String, List<JavaFileObject>> byPackage = new HashMap<>();
+        private final Map<String, List<JavaFileObject>> classesByPackage = new HashMap<>();
 
         /// @param compiledClasses classes that can be read, by binary name
-        Files(StandardJavaFileManager files, Map<String, byte[]> compiledClasses) {
-            super(files);
+        MemoryFileManager(
+                StandardJavaFileManager standardFileManager, Map<String, byte[]> compiledClasses) {
+            super(standardFileManager);
             this.compiledClasses = compiledClasses;
-            compiledClasses.forEach((name, code) ->
-                    byPackage
-                            .computeIfAbsent(packageOf(name), _ -> new ArrayList<>())
-                            .add(new CompiledClass(name, code)));
+            compiledClasses.forEach((className, classBytes) ->
+                    classesByPackage
+                            .computeIfAbsent(packageOf(className), _ -> new ArrayList<>())
+                            .add(new InputClassFile(className, classBytes)));
         }
 
         private static String packageOf(String className) {
             return className.substring(0, Math.max(0, className.lastIndexOf('.')));
         }
 
-        Map<String, byte[]> classes() {
-            var bytes = new HashMap<String, byte[]>();
-            classes.forEach((name, out) -> bytes.put(name, out.toByteArray()));
-            return bytes;
+        Map<String, byte[]> writtenClassFiles() {
+            var classFiles = new HashMap<String, byte[]>();
+            outputsByClassName.forEach(
+                    (className, out) -> classFiles.put(className, out.toByteArray()));
+            return classFiles;
         }
 
         @Override
         public JavaFileObject getJavaFileForOutput(
                 Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
-            if (sibling instanceof Source source) {
-                origins.put(className, source.file);
+            if (sibling instanceof MemorySourceFile source) {
+                sourcesByClassName.put(className, source.file);
             }
-            return new WrittenClass(className, classes);
+            return new OutputClassFile(className, outputsByClassName);
         }
 
         @Override
@@ -240,13 +259,13 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
                 Set<JavaFileObject.Kind> kinds,
                 boolean recurse)
                 throws IOException {
-            var onClassPath = super.list(location, packageName, kinds, recurse);
-            var inMemoryClasses = byPackage.getOrDefault(packageName, List.of());
+            var classPathFiles = super.list(location, packageName, kinds, recurse);
+            var inMemoryClasses = classesByPackage.getOrDefault(packageName, List.of());
             if (location != StandardLocation.CLASS_PATH || inMemoryClasses.isEmpty()) {
-                return onClassPath;
+                return classPathFiles;
             }
             var allClasses = new ArrayList<>(inMemoryClasses);
-            for (var file : onClassPath) {
+            for (var file : classPathFiles) {
                 if (!compiledClasses.containsKey(inferBinaryName(location, file))) {
                     allClasses.add(file);
                 }
@@ -256,14 +275,14 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
         @Override
         public String inferBinaryName(Location location, JavaFileObject file) {
-            return file instanceof CompiledClass compiledClass
-                    ? compiledClass.name
+            return file instanceof InputClassFile compiledClass
+                    ? compiledClass.className
                     : super.inferBinaryName(location, file);
         }
 
         @Override
-        public boolean isSameFile(FileObject one, FileObject other) {
-            return one.equals(other);
+        public boolean isSameFile(FileObject firstFile, FileObject secondFile) {
+            return firstFile.equals(secondFile);
         }
     }
 
@@ -271,38 +290,38 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return URI.create("memory:///" + className.replace('.', '/') + ".class");
     }
 
-    private static final class CompiledClass extends SimpleJavaFileObject {
+    private static final class InputClassFile extends SimpleJavaFileObject {
 
-        private final String name;
-        private final byte[] code;
+        private final String className;
+        private final byte[] classBytes;
 
-        CompiledClass(String name, byte[] code) {
-            super(uriOf(name), Kind.CLASS);
-            this.name = name;
-            this.code = code;
+        InputClassFile(String className, byte[] classBytes) {
+            super(uriOf(className), Kind.CLASS);
+            this.className = className;
+            this.classBytes = classBytes;
         }
 
         @Override
         public InputStream openInputStream() {
-            return new ByteArrayInputStream(code);
+            return new ByteArrayInputStream(classBytes);
         }
     }
 
-    private static final class WrittenClass extends SimpleJavaFileObject {
+    private static final class OutputClassFile extends SimpleJavaFileObject {
 
-        private final String name;
-        private final Map<String, ByteArrayOutputStream> classes;
+        private final String className;
+        private final Map<String, ByteArrayOutputStream> outputsByClassName;
 
-        WrittenClass(String name, Map<String, ByteArrayOutputStream> classes) {
-            super(uriOf(name), Kind.CLASS);
-            this.name = name;
-            this.classes = classes;
+        OutputClassFile(String className, Map<String, ByteArrayOutputStream> outputsByClassName) {
+            super(uriOf(className), Kind.CLASS);
+            this.className = className;
+            this.outputsByClassName = outputsByClassName;
         }
 
         @Override
         public OutputStream openOutputStream() {
             var out = new ByteArrayOutputStream();
-            classes.put(name, out);
+            outputsByClassName.put(className, out);
             return out;
         }
     }

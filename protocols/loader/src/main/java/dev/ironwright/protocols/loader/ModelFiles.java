@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 /// affect whether it is selected.
 final class ModelFiles {
 
-    private static final Set<String> PROTOCOLS = Set.of("Protocol", "Specification");
-    private static final Set<String> ACTIONS = simpleNames(Action.class);
-    private static final Set<String> PARTS =
-            simpleNames(
+    private static final Set<String> PROTOCOL_SUPERTYPES = Set.of("Protocol", "Specification");
+    private static final Set<String> ACTION_SUPERTYPES = leafTypeNames(Action.class);
+    private static final Set<String> MODEL_ELEMENT_SUPERTYPES =
+            leafTypeNames(
                     Action.class,
                     Claim.class,
                     Conjunction.class,
@@ -40,54 +40,58 @@ final class ModelFiles {
                     Picture.class);
 
     /// Components that identify a claim even if the name of its interface is misspelled.
-    private static final Set<String> STATE_COMPONENTS = Set.of("At", "Hosts", "Packets", "Change");
+    private static final Set<String> CLAIM_COMPONENT_TYPES =
+            Set.of("At", "Hosts", "Packets", "Change");
 
-    private final SourceTree tree;
+    private final SourceTree sourceTree;
     private final SourceOutline main;
     private final Libraries libraries;
     private final List<Diagnostic> warnings = new ArrayList<>();
-    private final Set<SourceOutline> protocols = new HashSet<>();
+    private final Set<SourceOutline> protocolFiles = new HashSet<>();
     private List<SourceFile> selectedFiles;
 
     /// @param initialFiles the protocol's file first
     ModelFiles(List<SourceFile> initialFiles, Libraries libraries) {
         this.libraries = libraries;
-        tree = new SourceTree(initialFiles);
-        main = tree.outline(initialFiles.getFirst());
-        selectedFiles = SourcePath.withDependencies(initialFiles, tree, libraries);
-        var project = tree.scan(selectedFiles);
-        project.stream().filter(file -> tree.inherits(file, PROTOCOLS)).forEach(protocols::add);
-        var candidates = new ArrayList<>(project.stream().filter(this::isCandidate).toList());
-        addParts(candidates);
-        for (var file : project) {
+        sourceTree = new SourceTree(initialFiles);
+        main = sourceTree.outlineOf(initialFiles.getFirst());
+        selectedFiles = SourcePathFileManager.withDependencies(initialFiles, sourceTree, libraries);
+        var projectFiles = sourceTree.possibleReferrers(selectedFiles);
+        projectFiles.stream()
+                .filter(file -> sourceTree.inheritsFromAny(file, PROTOCOL_SUPERTYPES))
+                .forEach(protocolFiles::add);
+        var candidateFiles =
+                new ArrayList<>(projectFiles.stream().filter(this::mayBelongToModel).toList());
+        addRelatedFiles(candidateFiles);
+        for (var file : projectFiles) {
             if (!isSelected(file)
-                    && !protocols.contains(file)
-                    && deservesWarning(file, candidates.contains(file))) {
+                    && !protocolFiles.contains(file)
+                    && deservesWarning(file, candidateFiles.contains(file))) {
                 warnAboutUnrelated(file);
             }
         }
-        project.stream()
+        projectFiles.stream()
                 .filter(file ->
-                        protocols.contains(file) && !isSelected(file) && hasTopLevelClaim(file))
+                        protocolFiles.contains(file) && !isSelected(file) && hasTopLevelClaim(file))
                 .forEach(file ->
-                        warn(
+                        warnExcluded(
                                 file,
                                 "it declares another protocol; move claims about this one to a file"
                                         + " of their own"));
-        warnings.addAll(tree.warnings());
+        warnings.addAll(sourceTree.warnings());
     }
 
-    private boolean deservesWarning(SourceOutline file, boolean candidate) {
-        return tree.siblings().contains(file)
-                ? candidate || SourcePath.hasSyntaxError(file.file())
-                : candidate && protocols.stream().allMatch(this::isSelected);
+    private boolean deservesWarning(SourceOutline file, boolean isCandidate) {
+        return sourceTree.siblingFiles().contains(file)
+                ? isCandidate || SourcePathFileManager.hasSyntaxError(file.file())
+                : isCandidate && protocolFiles.stream().allMatch(this::isSelected);
     }
 
-    private static Set<String> simpleNames(Class<?>... types) {
+    private static Set<String> leafTypeNames(Class<?>... types) {
         return Arrays.stream(types)
                 .flatMap(type ->
                         type.isSealed()
-                                ? simpleNames(type.getPermittedSubclasses()).stream()
+                                ? leafTypeNames(type.getPermittedSubclasses()).stream()
                                 : Stream.of(type.getSimpleName()))
                 .collect(Collectors.toSet());
     }
@@ -101,27 +105,28 @@ final class ModelFiles {
     List<SourceFile> sources(Optional<VariantPatch> patch, Predicate<SourceFile> filter) {
         var files =
                 patch
-                        .map(it ->
-                                SourcePath.withDependencies(
-                                        it.applyTo(selectedFiles), tree, libraries))
+                        .map(variantPatch ->
+                                SourcePathFileManager.withDependencies(
+                                        variantPatch.applyTo(selectedFiles), sourceTree, libraries))
                         .orElse(selectedFiles)
                         .stream()
                         .filter(file -> filter.test(file) || !selectedFiles.contains(file))
                         .toList();
-        files.forEach(tree::requireDecodable);
+        files.forEach(sourceTree::requireDecodable);
         return files;
     }
 
     /// Whether a file is a helper: it is in another folder, and neither is nor depends on a file
     /// of the protocol's package or a file with actions or claims.
-    boolean isHelper(SourceFile source) {
-        return !tree.isGiven(source)
-                && transitiveReferences(tree.outline(source)).stream()
+    boolean isHelperFile(SourceFile source) {
+        return !sourceTree.isInitialFile(source)
+                && transitiveReferences(sourceTree.outlineOf(source)).stream()
                         .noneMatch(file ->
                                 file.packageName().equals(main.packageName())
-                                        || tree.siblings().contains(file)
-                                        || protocols.contains(file)
-                                        || tree.inherits(file, PARTS));
+                                        || sourceTree.siblingFiles().contains(file)
+                                        || protocolFiles.contains(file)
+                                        || sourceTree.inheritsFromAny(
+                                                file, MODEL_ELEMENT_SUPERTYPES));
     }
 
     List<Diagnostic> warnings() {
@@ -132,22 +137,23 @@ final class ModelFiles {
         return selectedFiles.contains(file.file());
     }
 
-    private boolean isImplementation(SourceOutline file) {
-        return protocols.contains(file) && tree.inherits(file, Set.of("Protocol"));
+    private boolean implementsProtocol(SourceOutline file) {
+        return protocolFiles.contains(file) && sourceTree.inheritsFromAny(file, Set.of("Protocol"));
     }
 
-    private boolean isCandidate(SourceOutline file) {
-        if (protocols.contains(file)) {
-            return isImplementation(main)
-                    && !isImplementation(file)
-                    && tree.inherits(file, Set.of("Refinement"));
+    private boolean mayBelongToModel(SourceOutline file) {
+        if (protocolFiles.contains(file)) {
+            return implementsProtocol(main)
+                    && !implementsProtocol(file)
+                    && sourceTree.inheritsFromAny(file, Set.of("Refinement"));
         }
-        return tree.inherits(file, PARTS)
+        return sourceTree.inheritsFromAny(file, MODEL_ELEMENT_SUPERTYPES)
                 || file.types().stream()
                         .anyMatch(type ->
-                                (!type.supertypes().isEmpty() || file.names().contains("holds"))
+                                (!type.supertypeNames().isEmpty()
+                                                || file.mentionedNames().contains("holds"))
                                         && !Collections.disjoint(
-                                                type.components(), STATE_COMPONENTS))
+                                                type.componentTokens(), CLAIM_COMPONENT_TYPES))
                 || mayHideDeclarations(file);
     }
 
@@ -155,43 +161,50 @@ final class ModelFiles {
     /// picture that a syntax error hides. The test is whether the file mentions one of those
     /// types and fails to parse.
     private boolean mayHideDeclarations(SourceOutline file) {
-        boolean namesPart =
-                file.names().stream()
+        boolean mentionsModelElement =
+                file.mentionedNames().stream()
                         .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                        .anyMatch(name -> PARTS.contains(name) || STATE_COMPONENTS.contains(name));
-        return namesPart && !isSelected(file) && SourcePath.hasSyntaxError(file.file());
+                        .anyMatch(name ->
+                                MODEL_ELEMENT_SUPERTYPES.contains(name)
+                                        || CLAIM_COMPONENT_TYPES.contains(name));
+        return mentionsModelElement
+                && !isSelected(file)
+                && SourcePathFileManager.hasSyntaxError(file.file());
     }
 
     /// Returns true if the file declares a top-level action, claim or picture record, and the
     /// type of one of its components is declared in the protocol's source file.
     private boolean hasTopLevelClaim(SourceOutline file) {
         return file.types().stream()
-                .filter(type -> type.topLevel() && !Collections.disjoint(type.supertypes(), PARTS))
-                .flatMap(type -> type.components().stream())
-                .flatMap(name -> tree.resolve(file, name).stream())
+                .filter(type ->
+                        type.isTopLevel()
+                                && !Collections.disjoint(
+                                        type.supertypeNames(), MODEL_ELEMENT_SUPERTYPES))
+                .flatMap(type -> type.componentTokens().stream())
+                .flatMap(name -> sourceTree.declaringFileOf(file, name).stream())
                 .anyMatch(main::equals);
     }
 
     /// Adds the candidate files that belong to the model, and their dependencies. Repeats
     /// until no file is added, because adding one file can show that another belongs to the
     /// model too.
-    private void addParts(List<SourceOutline> candidates) {
+    private void addRelatedFiles(List<SourceOutline> candidateFiles) {
         while (true) {
             var modelFiles =
-                    candidates.stream()
+                    candidateFiles.stream()
                             .filter(file -> !isSelected(file) && belongsToModel(file))
                             .toList();
             if (modelFiles.isEmpty()) {
                 return;
             }
-            candidates.removeAll(modelFiles);
+            candidateFiles.removeAll(modelFiles);
             var files = new ArrayList<>(selectedFiles);
             for (var file : modelFiles) {
                 exclusionReason(file)
                         .ifPresentOrElse(
-                                reason -> warn(file, reason), () -> files.add(file.file()));
+                                reason -> warnExcluded(file, reason), () -> files.add(file.file()));
             }
-            selectedFiles = SourcePath.withDependencies(files, tree, libraries);
+            selectedFiles = SourcePathFileManager.withDependencies(files, sourceTree, libraries);
         }
     }
 
@@ -200,60 +213,64 @@ final class ModelFiles {
         if (reachableFiles.stream().noneMatch(this::isSelected)) {
             return false;
         }
-        if (tree.references(file).contains(main)
-                && isImplementation(main)
-                && tree.siblings().contains(file)) {
+        if (sourceTree.referencedFiles(file).contains(main)
+                && implementsProtocol(main)
+                && sourceTree.siblingFiles().contains(file)) {
             return true;
         }
-        return protocols.stream()
-                .filter(other -> !isSelected(other) && isImplementation(other))
-                .noneMatch(other -> belongsTo(other, file, reachableFiles));
+        return protocolFiles.stream()
+                .filter(otherProtocol ->
+                        !isSelected(otherProtocol) && implementsProtocol(otherProtocol))
+                .noneMatch(otherProtocol ->
+                        belongsToOtherProtocol(otherProtocol, file, reachableFiles));
     }
 
     /// Returns true if a source file belongs to another protocol in the project, even though
     /// it uses types of the model being loaded.
-    private boolean belongsTo(
+    private boolean belongsToOtherProtocol(
             SourceOutline otherProtocol, SourceOutline file, Set<SourceOutline> reachableFiles) {
-        var otherReferences = transitiveReferences(otherProtocol);
-        boolean inOtherFolder = !tree.siblings().contains(file);
-        if (inOtherFolder && otherReferences.contains(file)) {
+        var otherProtocolFiles = transitiveReferences(otherProtocol);
+        boolean isInOtherFolder = !sourceTree.siblingFiles().contains(file);
+        if (isInOtherFolder && otherProtocolFiles.contains(file)) {
             return true;
         }
-        if (tree.references(file).contains(main) && isImplementation(main)) {
+        if (sourceTree.referencedFiles(file).contains(main) && implementsProtocol(main)) {
             return false;
         }
         if (reachableFiles.contains(otherProtocol)) {
             return true;
         }
         // Neither protocol is named, so the types that only one of them uses decide.
-        var usedFiles = reachableFiles.stream().filter(it -> !it.equals(file)).toList();
-        if (usedFiles.stream().anyMatch(it -> isSelected(it) && !otherReferences.contains(it))) {
+        var usedFiles = reachableFiles.stream().filter(usedFile -> !usedFile.equals(file)).toList();
+        if (usedFiles.stream()
+                .anyMatch(usedFile ->
+                        isSelected(usedFile) && !otherProtocolFiles.contains(usedFile))) {
             return false;
         }
-        var components =
+        var componentTypeFiles =
                 file.types().stream()
-                        .flatMap(type -> type.components().stream())
-                        .flatMap(name -> tree.resolve(file, name).stream())
+                        .flatMap(type -> type.componentTokens().stream())
+                        .flatMap(name -> sourceTree.declaringFileOf(file, name).stream())
                         .toList();
-        return (components.isEmpty() ? usedFiles : components)
+        return (componentTypeFiles.isEmpty() ? usedFiles : componentTypeFiles)
                         .stream()
-                                .anyMatch(it ->
-                                        !it.equals(file)
-                                                && !isSelected(it)
-                                                && otherReferences.contains(it))
+                                .anyMatch(usedFile ->
+                                        !usedFile.equals(file)
+                                                && !isSelected(usedFile)
+                                                && otherProtocolFiles.contains(usedFile))
                 || (file.packageName().equals(otherProtocol.packageName())
                         && !file.packageName().equals(main.packageName()));
     }
 
     /// Returns the file and all files that it refers to, directly or indirectly. The traversal
     /// stops at files that declare a protocol.
-    private Set<SourceOutline> transitiveReferences(SourceOutline start) {
-        var reachableFiles = new HashSet<>(Set.of(start));
-        var pending = new ArrayDeque<>(reachableFiles);
-        while (!pending.isEmpty()) {
-            for (var referencedFile : tree.references(pending.remove())) {
-                if (reachableFiles.add(referencedFile) && !protocols.contains(referencedFile)) {
-                    pending.add(referencedFile);
+    private Set<SourceOutline> transitiveReferences(SourceOutline startFile) {
+        var reachableFiles = new HashSet<>(Set.of(startFile));
+        var pendingFiles = new ArrayDeque<>(reachableFiles);
+        while (!pendingFiles.isEmpty()) {
+            for (var referencedFile : sourceTree.referencedFiles(pendingFiles.remove())) {
+                if (reachableFiles.add(referencedFile) && !protocolFiles.contains(referencedFile)) {
+                    pendingFiles.add(referencedFile);
                 }
             }
         }
@@ -261,19 +278,21 @@ final class ModelFiles {
     }
 
     private Optional<String> exclusionReason(SourceOutline file) {
-        var types = tree.types(file.packageName());
-        var names = file.topLevelNames();
-        if (!names.isEmpty() && types.keySet().containsAll(names) && !types.containsValue(file)) {
+        var filesByTypeName = sourceTree.filesByTypeName(file.packageName());
+        var topLevelNames = file.topLevelNames();
+        if (!topLevelNames.isEmpty()
+                && filesByTypeName.keySet().containsAll(topLevelNames)
+                && !filesByTypeName.containsValue(file)) {
             return Optional.of(
                     "another file declares the same types; rename or delete one of them");
         }
-        if (tree.isTestOnly(file) && tree.inherits(file, ACTIONS)) {
+        if (sourceTree.isTestOnly(file) && sourceTree.inheritsFromAny(file, ACTION_SUPERTYPES)) {
             return Optional.of(
                     "test sources cannot add actions to a protocol in src/main; move the file"
                             + " there");
         }
-        if (!tree.siblings().contains(file)
-                && file.names().stream().anyMatch(it -> it.startsWith("org.junit."))) {
+        if (!sourceTree.siblingFiles().contains(file)
+                && file.mentionedNames().stream().anyMatch(name -> name.startsWith("org.junit."))) {
             return Optional.of(
                     "it is a test class; move the model's actions and claims to a file of their"
                             + " own");
@@ -284,27 +303,28 @@ final class ModelFiles {
     private void warnAboutUnrelated(SourceOutline file) {
         try {
             var _ =
-                    Compilation.of(
-                            SourcePath.withDependencies(List.of(file.file()), tree, libraries),
+                    Compilation.compile(
+                            SourcePathFileManager.withDependencies(
+                                    List.of(file.file()), sourceTree, libraries),
                             libraries);
-            if (protocols.stream().allMatch(this::isSelected)) {
-                warn(
+            if (protocolFiles.stream().allMatch(this::isSelected)) {
+                warnExcluded(
                         file,
                         "it refers to none of the model's types; to check its actions and claims,"
                                 + " nest them in the protocol");
             }
         } catch (LoadException e) {
-            warn(
+            warnExcluded(
                     file,
                     "it is unrelated to the model and does not compile"
                             + e.diagnostics().stream()
                                     .findFirst()
-                                    .map(it -> ":\n" + it.render())
+                                    .map(diagnostic -> ":\n" + diagnostic.render())
                                     .orElse(""));
         }
     }
 
-    private void warn(SourceOutline file, String reason) {
+    private void warnExcluded(SourceOutline file, String reason) {
         warnings.add(Diagnostic.of(file.file().name(), "this file is left out: " + reason));
     }
 }

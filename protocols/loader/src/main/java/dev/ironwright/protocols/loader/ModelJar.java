@@ -16,14 +16,15 @@ public final class ModelJar {
     /// Writes the classes of a model; the same bytes each time.
     ///
     /// @throws LoadException when it does not compile
-    public static void write(List<SourceFile> sources, OutputStream to) throws IOException {
-        try (var jar = new JarOutputStream(to)) {
-            for (var code :
-                    new TreeMap<>(Compilation.of(sources, List.of()).classes()).entrySet()) {
-                var entry = new JarEntry(code.getKey().replace('.', '/') + ".class");
-                entry.setTime(0);
-                jar.putNextEntry(entry);
-                jar.write(code.getValue());
+    public static void write(List<SourceFile> sources, OutputStream out) throws IOException {
+        try (var jar = new JarOutputStream(out)) {
+            for (var classFile :
+                    new TreeMap<>(Compilation.compile(sources, List.of()).classFiles())
+                            .entrySet()) {
+                var jarEntry = new JarEntry(classFile.getKey().replace('.', '/') + ".class");
+                jarEntry.setTime(0);
+                jar.putNextEntry(jarEntry);
+                jar.write(classFile.getValue());
                 jar.closeEntry();
             }
         }

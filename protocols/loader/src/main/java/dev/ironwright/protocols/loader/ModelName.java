@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 sealed interface ModelName {
 
     /// Describes the accepted kinds of model, for error messages.
-    String KINDS = "a built-in name, a .java file, a folder of sources or a jar";
+    String ACCEPTED_MODEL_KINDS = "a built-in name, a .java file, a folder of sources or a jar";
 
     /// Matches text with a folder or a file extension, which cannot be a built-in name.
-    Pattern PATH_LIKE = Pattern.compile(".*([/\\\\]|\\.\\w+$).*");
+    Pattern PATH_LIKE_NAME = Pattern.compile(".*([/\\\\]|\\.\\w+$).*");
 
     /// Matches the `:variant` suffix.
-    Pattern VARIANT = Pattern.compile(":[^:/\\\\]*$");
+    Pattern VARIANT_SUFFIX = Pattern.compile(":[^:/\\\\]*$");
 
-    record BuiltIn(Library.Entry entry, Optional<String> variant) implements ModelName {}
+    record BuiltIn(Library.Entry libraryEntry, Optional<String> variantName) implements ModelName {}
 
-    record JavaFile(Path path, Optional<String> variant) implements ModelName {}
+    record JavaFile(Path path, Optional<String> variantName) implements ModelName {}
 
-    record Folder(Path path, Optional<String> variant) implements ModelName {}
+    record Folder(Path path, Optional<String> variantName) implements ModelName {}
 
     record JarFile(Path path) implements ModelName {}
 
@@ -34,54 +34,58 @@ sealed interface ModelName {
     /// which can be written as `./lock`.
     ///
     /// @throws LoadException if there is no such model
-    static ModelName of(String text, Library library) {
-        if (VARIANT.matcher(text).replaceFirst("").isBlank()) {
+    static ModelName parse(String text, Library library) {
+        if (VARIANT_SUFFIX.matcher(text).replaceFirst("").isBlank()) {
             throw new LoadException(
                     ("the model name \"%s\" is empty; specify %s (`.` for the current"
                                             + " folder). In a")
-                                    .formatted(text, KINDS)
+                                    .formatted(text, ACCEPTED_MODEL_KINDS)
                             + " script, check for a variable that is not set");
         }
-        var colon = text.lastIndexOf(':');
+        var colonIndex = text.lastIndexOf(':');
         return resolve(text, Optional.empty(), library)
                 .or(() ->
-                        colon < 0
+                        colonIndex < 0
                                 ? Optional.empty()
                                 : resolve(
-                                        text.substring(0, colon),
-                                        Optional.of(text.substring(colon + 1)),
+                                        text.substring(0, colonIndex),
+                                        Optional.of(text.substring(colonIndex + 1)),
                                         library))
-                .orElseThrow(() -> unknownModel(text, library));
+                .orElseThrow(() -> unknownModelError(text, library));
     }
 
     private static Optional<ModelName> resolve(
-            String text, Optional<String> variant, Library library) {
+            String text, Optional<String> variantName, Library library) {
         return library.entry(text)
-                .<ModelName>map(entry -> new BuiltIn(entry, variant))
-                .or(() -> pathOf(text).filter(Files::exists).map(path -> fromPath(path, variant)));
+                .<ModelName>map(libraryEntry -> new BuiltIn(libraryEntry, variantName))
+                .or(() ->
+                        parsePath(text)
+                                .filter(Files::exists)
+                                .map(path -> fromPath(path, variantName)));
     }
 
-    private static ModelName fromPath(Path path, Optional<String> variant) {
-        var name = path.toString().toLowerCase(Locale.ROOT);
-        if (name.endsWith(".java") && Files.isRegularFile(path)) {
-            return new JavaFile(path, variant);
+    private static ModelName fromPath(Path path, Optional<String> variantName) {
+        var lowerCasePath = path.toString().toLowerCase(Locale.ROOT);
+        if (lowerCasePath.endsWith(".java") && Files.isRegularFile(path)) {
+            return new JavaFile(path, variantName);
         }
         if (Files.isDirectory(path)) {
-            return new Folder(path, variant);
+            return new Folder(path, variantName);
         }
-        if (variant.isPresent()) {
+        if (variantName.isPresent()) {
             throw new LoadException(
                     ("the file %s cannot have variants; remove \":%s\", or specify a"
                                     + " .java file or folder")
-                            .formatted(path, variant.get()));
+                            .formatted(path, variantName.get()));
         }
-        if (name.endsWith(".jar")) {
+        if (lowerCasePath.endsWith(".jar")) {
             return new JarFile(path);
         }
-        throw new LoadException("the file %s is not a model; specify %s".formatted(path, KINDS));
+        throw new LoadException(
+                "the file %s is not a model; specify %s".formatted(path, ACCEPTED_MODEL_KINDS));
     }
 
-    private static Optional<Path> pathOf(String text) {
+    private static Optional<Path> parsePath(String text) {
         try {
             return Optional.of(Path.of(text));
         } catch (InvalidPathException _) {
@@ -89,13 +93,15 @@ sealed interface ModelName {
         }
     }
 
-    private static LoadException unknownModel(String text, Library library) {
-        var name = VARIANT.matcher(text).replaceFirst("");
-        if (PATH_LIKE.matcher(name).matches()) {
-            return new LoadException("no such file: %s; specify %s".formatted(name, KINDS));
+    private static LoadException unknownModelError(String text, Library library) {
+        var name = VARIANT_SUFFIX.matcher(text).replaceFirst("");
+        if (PATH_LIKE_NAME.matcher(name).matches()) {
+            return new LoadException(
+                    "no such file: %s; specify %s".formatted(name, ACCEPTED_MODEL_KINDS));
         }
         return new LoadException(
                 "no such model: %s%s"
-                        .formatted(name, ClosestName.suggestion(name, library.names())));
+                        .formatted(
+                                name, ClosestName.suggestionText(name, library.protocolNames())));
     }
 }

@@ -20,13 +20,13 @@ public final class ModelPlace {
         if (isBuiltIn(modelName)) {
             return Optional.of(modelName);
         }
-        int colon = modelName.lastIndexOf(':');
-        return path(folder, modelName)
+        int colonIndex = modelName.lastIndexOf(':');
+        return existingAbsolutePath(folder, modelName)
                 .or(() ->
-                        colon <= 0
+                        colonIndex <= 0
                                 ? Optional.empty()
-                                : path(folder, modelName.substring(0, colon))
-                                        .map(path -> path + modelName.substring(colon)));
+                                : existingAbsolutePath(folder, modelName.substring(0, colonIndex))
+                                        .map(path -> path + modelName.substring(colonIndex)));
     }
 
     /// Resolves a model named in `file`, first in the working directory and then next to the
@@ -34,27 +34,27 @@ public final class ModelPlace {
     public static String beside(Path file, String modelName) {
         var workingDirectory = Path.of("").toAbsolutePath();
         var folder = workingDirectory.resolve(file).resolveSibling("");
-        var name =
+        var fileName =
                 modelName.substring(
                         Math.max(modelName.lastIndexOf('/'), modelName.lastIndexOf('\\')) + 1);
         return in(workingDirectory, modelName).isPresent()
                 ? modelName
-                : in(folder, modelName).or(() -> in(folder, name)).orElse(modelName);
+                : in(folder, modelName).or(() -> in(folder, fileName)).orElse(modelName);
     }
 
     /// True of the name of a built-in protocol, or of a variant of one.
     public static boolean isBuiltIn(String modelName) {
-        int colon = modelName.lastIndexOf(':');
+        int colonIndex = modelName.lastIndexOf(':');
         var library = Library.builtIn();
         return library.entry(modelName).isPresent()
-                || colon > 0 && library.entry(modelName.substring(0, colon)).isPresent();
+                || colonIndex > 0 && library.entry(modelName.substring(0, colonIndex)).isPresent();
     }
 
-    private static Optional<String> path(Path folder, String path) {
+    private static Optional<String> existingAbsolutePath(Path folder, String path) {
         try {
             return Optional.of(folder.resolve(path))
                     .filter(Files::exists)
-                    .map(found -> found.toAbsolutePath().normalize().toString());
+                    .map(existingPath -> existingPath.toAbsolutePath().normalize().toString());
         } catch (InvalidPathException _) {
             return Optional.empty();
         }

@@ -40,21 +40,21 @@ import java.util.stream.Stream;
 @SuppressWarnings("ReferenceEquality")
 final class ObjectCopier {
 
-    private final ClassLoader from;
-    private final ClassLoader to;
-    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
+    private final ClassLoader sourceLoader;
+    private final ClassLoader targetLoader;
+    private final IdentityHashMap<Object, Object> copiesByOriginal = new IdentityHashMap<>();
 
-    ObjectCopier(ClassLoader from, ClassLoader to) {
-        this.from = from;
-        this.to = to;
+    ObjectCopier(ClassLoader sourceLoader, ClassLoader targetLoader) {
+        this.sourceLoader = sourceLoader;
+        this.targetLoader = targetLoader;
     }
 
-    @Nullable Object copy(@Nullable Object value) throws ReflectiveOperationException {
-        return value == null ? null : copyOf(value);
+    @Nullable Object copyNullable(@Nullable Object value) throws ReflectiveOperationException {
+        return value == null ? null : copyNonNull(value);
     }
 
-    Object copyOf(Object value) throws ReflectiveOperationException {
-        var existingCopy = copies.putIfAbsent(value, value);
+    Object copyNonNull(Object value) throws ReflectiveOperationException {
+        var existingCopy = copiesByOriginal.putIfAbsent(value, value);
         if (existingCopy != null) {
             return existingCopy;
         }
@@ -74,19 +74,21 @@ final class ObjectCopier {
                                                             0));
                     case Object _ when isReloaded(value.getClass()) -> copyObject(value);
                     case Optional<?> optional ->
-                            optional.isEmpty() ? optional : Optional.of(copyOf(optional.get()));
+                            optional.isEmpty()
+                                    ? optional
+                                    : Optional.of(copyNonNull(optional.get()));
                     case Collection<?> collection -> copyCollection(collection);
                     case Map<?, ?> map -> copyMap(map);
-                    default -> adapt(value);
+                    default -> proxyIfNeeded(value);
                 };
-        copies.put(value, copy);
+        copiesByOriginal.put(value, copy);
         return copy;
     }
 
     /// The instance fields of a class and its superclasses.
-    static List<Field> fields(Class<?> type) {
+    static List<Field> instanceFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+                .flatMap(hierarchyClass -> Arrays.stream(hierarchyClass.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .toList();
     }
@@ -98,12 +100,12 @@ final class ObjectCopier {
                 inTargetLoader(field.getDeclaringClass()).getDeclaredField(field.getName());
         field.setAccessible(true);
         targetField.setAccessible(true);
-        targetField.set(target, copy(field.get(source)));
+        targetField.set(target, copyNullable(field.get(source)));
     }
 
     private Class<?> inTargetLoader(Class<?> type) {
         try {
-            return Class.forName(type.getName(), false, to);
+            return Class.forName(type.getName(), false, targetLoader);
         } catch (ClassNotFoundException _) {
             return type; // a primitive type, a lambda, or a class that only the test sees
         }
@@ -115,35 +117,35 @@ final class ObjectCopier {
 
     private Object copyConstant(Enum<?> constant) throws NoSuchFieldException {
         return Arrays.stream(inTargetLoader(constant.getDeclaringClass()).getEnumConstants())
-                .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
+                .filter(targetConstant -> ((Enum<?>) targetConstant).name().equals(constant.name()))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFieldException(constant.name()));
     }
 
     private Object copyRecord(Record record) throws ReflectiveOperationException {
-        var values = new ArrayList<@Nullable Object>();
-        var types = new ArrayList<Class<?>>();
+        var componentValues = new ArrayList<@Nullable Object>();
+        var componentTypes = new ArrayList<Class<?>>();
         for (var component : record.getClass().getRecordComponents()) {
             var field = record.getClass().getDeclaredField(component.getName());
             if (!field.trySetAccessible()) {
                 return record;
             }
-            values.add(field.get(record));
-            types.add(inTargetLoader(field.getType()));
+            componentValues.add(field.get(record));
+            componentTypes.add(inTargetLoader(field.getType()));
         }
-        if (!isReloaded(record.getClass()) && needNoCopy(values)) {
-            return adapt(record);
+        if (!isReloaded(record.getClass()) && areAllShareable(componentValues)) {
+            return proxyIfNeeded(record);
         }
         var constructor =
                 inTargetLoader(record.getClass())
-                        .getDeclaredConstructor(types.toArray(Class<?>[]::new));
+                        .getDeclaredConstructor(componentTypes.toArray(Class<?>[]::new));
         constructor.setAccessible(true);
-        var copy = constructor.newInstance(copyAll(values).toArray());
-        for (var field : fields(copy.getClass())) {
+        var copy = constructor.newInstance(copyAll(componentValues).toArray());
+        for (var field : instanceFields(copy.getClass())) {
             var sourceField = record.getClass().getDeclaredField(field.getName());
             sourceField.setAccessible(true);
             field.setAccessible(true);
-            if (!Objects.deepEquals(field.get(copy), copy(sourceField.get(record)))) {
+            if (!Objects.deepEquals(field.get(copy), copyNullable(sourceField.get(record)))) {
                 throw new InstantiationException(
                         "the constructor of %s changes %s each time it runs"
                                 .formatted(copy.getClass().getSimpleName(), field.getName()));
@@ -156,20 +158,23 @@ final class ObjectCopier {
     /// not run. `ReflectionFactory` is called reflectively, because javac's warning about it
     /// cannot be suppressed.
     private Object copyObject(Object value) throws ReflectiveOperationException {
-        var factory = Class.forName("sun.reflect.ReflectionFactory");
+        var reflectionFactory = Class.forName("sun.reflect.ReflectionFactory");
         var constructor =
                 (Constructor<?>)
-                        factory.getMethod(
+                        reflectionFactory
+                                .getMethod(
                                         "newConstructorForSerialization",
                                         Class.class,
                                         Constructor.class)
                                 .invoke(
-                                        factory.getMethod("getReflectionFactory").invoke(null),
+                                        reflectionFactory
+                                                .getMethod("getReflectionFactory")
+                                                .invoke(null),
                                         inTargetLoader(value.getClass()),
                                         Object.class.getConstructor());
         var copy = constructor.newInstance();
-        copies.put(value, copy);
-        for (var field : fields(value.getClass())) {
+        copiesByOriginal.put(value, copy);
+        for (var field : instanceFields(value.getClass())) {
             copyField(field, value, copy);
         }
         return copy;
@@ -179,14 +184,14 @@ final class ObjectCopier {
             throws ReflectiveOperationException {
         var copiedValues = new ArrayList<@Nullable Object>();
         for (var value : values) {
-            copiedValues.add(copy(value));
+            copiedValues.add(copyNullable(value));
         }
         return copiedValues;
     }
 
-    private boolean needNoCopy(Collection<?> values) throws ReflectiveOperationException {
+    private boolean areAllShareable(Collection<?> values) throws ReflectiveOperationException {
         for (var value : values) {
-            if (copy(value) != value) {
+            if (copyNullable(value) != value) {
                 return false;
             }
         }
@@ -195,7 +200,7 @@ final class ObjectCopier {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object copyCollection(Collection<?> values) throws ReflectiveOperationException {
-        if (needNoCopy(values)) {
+        if (areAllShareable(values)) {
             return values;
         }
         List copiedElements = copyAll(values);
@@ -203,8 +208,8 @@ final class ObjectCopier {
             case ImmutableList<?> _ -> ImmutableList.copyOf(copiedElements);
             case ImmutableSet<?> _ -> ImmutableSet.copyOf(copiedElements);
             case EnumSet<?> _ -> EnumSet.copyOf(copiedElements);
-            case SortedSet<?> sortedMap -> {
-                var copy = new TreeSet((Comparator) copy(sortedMap.comparator()));
+            case SortedSet<?> sortedSet -> {
+                var copy = new TreeSet((Comparator) copyNullable(sortedSet.comparator()));
                 copy.addAll(copiedElements);
                 yield copy;
             }
@@ -215,15 +220,15 @@ final class ObjectCopier {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object copyMap(Map<?, ?> map) throws ReflectiveOperationException {
-        if (needNoCopy(map.keySet()) && needNoCopy(map.values())) {
+        if (areAllShareable(map.keySet()) && areAllShareable(map.values())) {
             return map;
         }
         Map copiedMap =
                 map instanceof SortedMap<?, ?> sortedMap
-                        ? new TreeMap((Comparator) copy(sortedMap.comparator()))
+                        ? new TreeMap((Comparator) copyNullable(sortedMap.comparator()))
                         : new LinkedHashMap();
         for (var entry : map.entrySet()) {
-            copiedMap.put(copy(entry.getKey()), copy(entry.getValue()));
+            copiedMap.put(copyNullable(entry.getKey()), copyNullable(entry.getValue()));
         }
         return switch (map) {
             case ImmutableMap<?, ?> _ -> ImmutableMap.copyOf(copiedMap);
@@ -235,46 +240,47 @@ final class ObjectCopier {
     /// Wraps a lambda, or an object that implements one of the model's interfaces, in a proxy
     /// for the target class loader. The proxy copies arguments and results between the two
     /// loaders. Returns any other value unchanged.
-    private Object adapt(Object value) {
+    private Object proxyIfNeeded(Object value) {
         if (Proxy.isProxyClass(value.getClass())
-                && Proxy.getInvocationHandler(value) instanceof Adapter adapter) {
-            return adapter.target;
+                && Proxy.getInvocationHandler(value) instanceof CrossLoaderHandler handler) {
+            return handler.target;
         }
         var type = value.getClass();
         var interfaces = TypeToken.of(type).getTypes().interfaces().rawTypes();
-        boolean function =
+        boolean isLambdaLike =
                 type.isHidden()
                         || (type.isAnonymousClass() && type.getSuperclass() == Object.class);
-        if (!function && interfaces.stream().noneMatch(this::isReloaded)) {
+        if (!isLambdaLike && interfaces.stream().noneMatch(this::isReloaded)) {
             return value;
         }
         return Proxy.newProxyInstance(
-                to,
+                targetLoader,
                 interfaces.stream().map(this::inTargetLoader).toArray(Class<?>[]::new),
-                new Adapter(value, from, to));
+                new CrossLoaderHandler(value, sourceLoader, targetLoader));
     }
 
-    private record Adapter(Object target, ClassLoader from, ClassLoader to)
+    private record CrossLoaderHandler(
+            Object target, ClassLoader sourceLoader, ClassLoader targetLoader)
             implements InvocationHandler {
 
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
-            var reverseCopier = new ObjectCopier(/* from= */ to, /* to= */ from);
-            var parameters =
+            var reverseCopier = new ObjectCopier(/* from= */ targetLoader, /* to= */ sourceLoader);
+            var parameterTypes =
                     Arrays.stream(method.getParameterTypes())
                             .map(reverseCopier::inTargetLoader)
                             .toArray(Class<?>[]::new);
             var targetMethod =
                     reverseCopier
                             .inTargetLoader(method.getDeclaringClass())
-                            .getMethod(method.getName(), parameters);
+                            .getMethod(method.getName(), parameterTypes);
             targetMethod.setAccessible(true);
             try {
-                return new ObjectCopier(from, to)
-                        .copy(
+                return new ObjectCopier(sourceLoader, targetLoader)
+                        .copyNullable(
                                 targetMethod.invoke(
-                                        target, (Object[]) reverseCopier.copy(arguments)));
+                                        target, (Object[]) reverseCopier.copyNullable(arguments)));
             } catch (InvocationTargetException e) {
                 throw e.getTargetException();
             }

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads the source, variant and scenario files packaged with a class in its folder or jar.
-record PackageFiles(Class<?> type) {
+record PackageFiles(Class<?> protocolClass) {
 
-    private static final Pattern IMPORT =
+    private static final Pattern IMPORTED_PACKAGE =
             Pattern.compile("(?m)^import (?:static )?((?:[a-z]\\w*\\.)+)");
 
     /// The class's own Java file.
@@ -28,7 +28,7 @@ record PackageFiles(Class<?> type) {
     /// folder that they import from. The class's own file is first.
     List<SourceFile> sources() {
         return classPathEntry().stream()
-                .flatMap(entry -> sourcesWithImports(entry).stream())
+                .flatMap(classPathEntry -> sourcesWithImports(classPathEntry).stream())
                 .sorted(Comparator.comparing(file -> !file.name().equals(ownFileName())))
                 .toList();
     }
@@ -43,26 +43,30 @@ record PackageFiles(Class<?> type) {
         return readMatching(name -> name.endsWith(".scenario")).toList();
     }
 
-    private Stream<SourceFile> readMatching(Predicate<String> filter) {
-        return classPathEntry().stream().flatMap(entry -> read(entry, packageFolder(), filter));
+    private Stream<SourceFile> readMatching(Predicate<String> fileNameFilter) {
+        return classPathEntry().stream()
+                .flatMap(classPathEntry ->
+                        readFolder(classPathEntry, packageFolder(), fileNameFilter));
     }
 
-    private static Stream<SourceFile> read(
-            ClassPathEntry entry, String folder, Predicate<String> filter) {
-        return entry.names(folder).stream().filter(filter).map(name -> entry.read(folder, name));
+    private static Stream<SourceFile> readFolder(
+            ClassPathEntry classPathEntry, String folder, Predicate<String> fileNameFilter) {
+        return classPathEntry.fileNamesIn(folder).stream()
+                .filter(fileNameFilter)
+                .map(name -> classPathEntry.read(folder, name));
     }
 
-    private List<SourceFile> sourcesWithImports(ClassPathEntry entry) {
+    private List<SourceFile> sourcesWithImports(ClassPathEntry classPathEntry) {
         var files = new ArrayList<SourceFile>();
-        var seen = new HashSet<String>();
-        var pending = new ArrayDeque<>(List.of(packageFolder()));
-        while (!pending.isEmpty()) {
-            var folder = pending.remove();
-            if (seen.add(folder)) {
-                read(entry, folder, SourceReader::isSource)
+        var visitedFolders = new HashSet<String>();
+        var pendingFolders = new ArrayDeque<>(List.of(packageFolder()));
+        while (!pendingFolders.isEmpty()) {
+            var folder = pendingFolders.remove();
+            if (visitedFolders.add(folder)) {
+                readFolder(classPathEntry, folder, SourceReader::isSource)
                         .forEach(file -> {
                             files.add(file);
-                            imports(file).forEach(pending::add);
+                            importedFolders(file).forEach(pendingFolders::add);
                         });
             }
         }
@@ -70,22 +74,23 @@ record PackageFiles(Class<?> type) {
     }
 
     /// Returns the folders of the packages that a file imports from.
-    private static Stream<String> imports(SourceFile file) {
-        return IMPORT.matcher(file.text())
+    private static Stream<String> importedFolders(SourceFile file) {
+        return IMPORTED_PACKAGE
+                .matcher(file.text())
                 .results()
-                .map(found -> found.group(1))
+                .map(match -> match.group(1))
                 .map(name -> name.substring(0, name.length() - 1).replace('.', '/'));
     }
 
     private String ownFileName() {
-        return type.getSimpleName() + ".java";
+        return protocolClass.getSimpleName() + ".java";
     }
 
     private String packageFolder() {
-        return type.getPackageName().replace('.', '/');
+        return protocolClass.getPackageName().replace('.', '/');
     }
 
     private Optional<ClassPathEntry> classPathEntry() {
-        return ClassPath.placeOf(type).map(ClassPathEntry::of);
+        return ClassPath.codeLocationOf(protocolClass).map(ClassPathEntry::open);
     }
 }

@@ -41,27 +41,30 @@ public record PortableInstance(
 
     public static PortableInstance of(Instance instance) {
         var model = instance.model();
-        var bounds = new LinkedHashMap<String, String>();
+        var boundSettings = new LinkedHashMap<String, String>();
         model.bounds()
                 .values(instance.bounds())
-                .forEach((name, value) -> bounds.put(name, BoundsType.setting(value)));
+                .forEach((name, value) -> boundSettings.put(name, BoundsType.setting(value)));
         var nestedTypes = Model.parts(model.type()).collect(Collectors.toSet());
         var unnestedTypeNames =
                 Stream.concat(
                                 model.actions().stream().map(ActionType::record),
                                 model.claims().stream().map(ClaimType::record))
-                        .filter(each -> !nestedTypes.contains(each))
+                        .filter(recordClass -> !nestedTypes.contains(recordClass))
                         .<String>map(Class::getName)
                         .toList();
-        var loaded = model.type().getClassLoader() instanceof ModelClassLoader own ? own : null;
+        var modelLoader =
+                model.type().getClassLoader() instanceof ModelClassLoader ownModelLoader
+                        ? ownModelLoader
+                        : null;
         return new PortableInstance(
-                loaded == null ? Map.of() : loaded.classFilesWithLibraries(),
-                loaded == null ? Set.of() : loaded.exact(),
+                modelLoader == null ? Map.of() : modelLoader.classFilesWithLibraries(),
+                modelLoader == null ? Set.of() : modelLoader.overflowCheckedClassNames(),
                 model.type().getName(),
                 unnestedTypeNames,
                 model.claims().stream().map(ClaimType::name).toList(),
                 model.limits().stream().map(StepLimit::name).toList(),
-                bounds,
+                boundSettings,
                 instance.setup().network());
     }
 
@@ -72,23 +75,23 @@ public record PortableInstance(
                         ? PortableInstance.class.getClassLoader()
                         : new ModelClassLoader(classFiles, exact::contains);
         var unnestedTypes = new ArrayList<Class<?>>();
-        beside.forEach(name -> unnestedTypes.add(type(name, loader)));
-        var fullModel = Model.of(type(protocol, loader), unnestedTypes);
+        beside.forEach(name -> unnestedTypes.add(loadClass(name, loader)));
+        var fullModel = Model.of(loadClass(protocol, loader), unnestedTypes);
         var restrictedModel =
                 new Model(
                         fullModel.type(),
                         fullModel.bounds(),
                         fullModel.actions(),
                         fullModel.claims().stream()
-                                .filter(it -> claims.contains(it.name()))
+                                .filter(declaration -> claims.contains(declaration.name()))
                                 .toList(),
                         fullModel.limits().stream()
-                                .filter(it -> limits.contains(it.name()))
+                                .filter(declaration -> limits.contains(declaration.name()))
                                 .toList());
         return restrictedModel.within(bounds, Optional.of(network));
     }
 
-    private static Class<?> type(String name, ClassLoader loader) {
+    private static Class<?> loadClass(String name, ClassLoader loader) {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {

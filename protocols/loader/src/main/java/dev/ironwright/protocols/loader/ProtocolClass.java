@@ -1,7 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
-import dev.ironwright.protocols.loader.internal.lint.MistakeScan;
+import dev.ironwright.protocols.loader.internal.lint.ModelErrorScan;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.Mistake;
@@ -29,11 +29,12 @@ public record ProtocolClass(Class<?> type) {
     private static final List<Path> JAR_FOLDERS =
             List.of(Path.of("target"), Path.of("build", "libs"));
 
-    /// The model as the command line names it: a built-in name, a Java file, or only the class's name
-    /// where there is no source.
+    /// The model as the command line names it: a built-in name, a Java file, or only the class's
+    /// name where there is no source.
     public String spec() {
-        return entry().map(Library.Entry::name)
-                .or(() -> source().map(Path::toString))
+        return libraryEntry()
+                .map(Library.Entry::name)
+                .or(() -> findSourceFile().map(Path::toString))
                 .orElseGet(() -> Model.nameOf(type));
     }
 
@@ -41,38 +42,47 @@ public record ProtocolClass(Class<?> type) {
     ///
     /// @throws LoadException when it does not compile, or there is no such variant
     /// @throws MistakeException as [Loader#load]
-    public Loaded load(Optional<String> variant) {
-        if (entry().isPresent()) {
-            return Loader.load(spec() + variant.map(name -> ":" + name).orElse(""));
+    public Loaded load(Optional<String> variantName) {
+        if (libraryEntry().isPresent()) {
+            return Loader.load(
+                    spec()
+                            + variantName
+                                    .map(requestedVariant -> ":" + requestedVariant)
+                                    .orElse(""));
         }
-        var protocol = new ClassPathProtocol(type, variant);
+        var protocol = new ClassPathProtocol(type, variantName);
         CompiledModel compiledModel;
         try {
-            compiledModel = protocol.compile(ClassPathProtocol.Helpers.SOURCE);
+            compiledModel = protocol.compile(ClassPathProtocol.HelperOrigin.SOURCE);
         } catch (LoadException _) {
 
             // A helper may need the build's annotation processors or encoding.
-            return withCompiledHelpers(variant);
+            return loadWithCompiledHelpers(variantName);
         }
-        var loaded = Loader.scanAndLoad(compiledModel);
-        return hasStatefulHelper(compiledModel) ? withCompiledHelpers(variant) : loaded;
+        var loadedModel = Loader.scanAndLoad(compiledModel);
+        return hasStatefulHelper(compiledModel)
+                ? loadWithCompiledHelpers(variantName)
+                : loadedModel;
     }
 
     /// Returns true if a helper class has mutable static fields. A test may have configured
     /// the helper through them, and reloading the class would reset them.
     private static boolean hasStatefulHelper(CompiledModel model) {
-        return !model.helpers().isEmpty()
-                && MistakeScan.of(model.classes(), Sources.of(model.sources())).mistakes().stream()
-                        .anyMatch(it ->
-                                it.kind() == Mistake.Kind.STATIC_MUTABLE && model.tolerates(it));
+        return !model.helperClassNames().isEmpty()
+                && ModelErrorScan.scan(model.classes(), Sources.of(model.sources()))
+                        .errors()
+                        .stream()
+                        .anyMatch(error ->
+                                error.kind() == Mistake.Kind.STATIC_MUTABLE
+                                        && model.isOnlyWarning(error));
     }
 
-    private Loaded withCompiledHelpers(Optional<String> variant) {
-        var loaded =
+    private Loaded loadWithCompiledHelpers(Optional<String> variantName) {
+        var loadedModel =
                 Loader.scanAndLoad(
-                        new ClassPathProtocol(type, variant)
-                                .compile(ClassPathProtocol.Helpers.CLASS_PATH));
-        var warnings = new ArrayList<>(loaded.warnings());
+                        new ClassPathProtocol(type, variantName)
+                                .compile(ClassPathProtocol.HelperOrigin.CLASS_PATH));
+        var warnings = new ArrayList<>(loadedModel.warnings());
         warnings.add(
                 Diagnostic.of(
                         spec(),
@@ -80,67 +90,71 @@ public record ProtocolClass(Class<?> type) {
                             + " without overflow checks: one of them overflows, has mutable static"
                             + " fields or compiles only in the build"));
         return new Loaded(
-                loaded.name(), loaded.model(), loaded.sources(), loaded.variant(), warnings);
+                loadedModel.name(),
+                loadedModel.model(),
+                loadedModel.sources(),
+                loadedModel.variant(),
+                warnings);
     }
 
-    /// Loads the model with uninstrumented helpers, if a search failed on an overflow that may be in
-    /// one of them. Application code, such as a hash function, may rely on wrap-around.
+    /// Loads the model with uninstrumented helpers, if a search failed on an overflow that may
+    /// be in one of them. Application code, such as a hash function, may rely on wrap-around.
     public Optional<Loaded> afterOverflow(Loaded loadedModel, Mistake failure) {
-        var variant = loadedModel.variant().map(Variant::name);
+        var variantName = loadedModel.variant().map(Variant::name);
         boolean mayBeInHelper =
-                entry().isEmpty()
+                libraryEntry().isEmpty()
                         && failure.what().contains("overflow")
                         && loadedModel.sources().parsedFiles().stream()
                                 .anyMatch(
                                         file -> !file.packageName().equals(type.getPackageName()));
-        return mayBeInHelper ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();
+        return mayBeInHelper ? Optional.of(loadWithCompiledHelpers(variantName)) : Optional.empty();
     }
 
     /// The loaded model, set up by a copy of this object instead of a default instance.
     ///
     /// @throws LoadException if a field cannot be copied
     public static Model configured(Loaded loadedModel, Protocol<?> protocol) {
-        return loadedModel.model().using(ProtocolCopy.of(protocol, loadedModel));
+        return loadedModel.model().using(ProtocolCopier.copyForModel(protocol, loadedModel));
     }
 
     /// Returns the protocol's sources, if available, for locating load errors.
     public Optional<Sources> sources() {
-        return entry().isPresent() || source().isPresent()
+        return libraryEntry().isPresent() || findSourceFile().isPresent()
                 ? Optional.of(Loader.sources(spec()))
                 : new ProtocolClass(type.getNestHost())
-                        .source()
+                        .findSourceFile()
                         .map(file -> Sources.of(List.of(SourceReader.read(file))));
     }
 
-    private Optional<Library.Entry> entry() {
+    private Optional<Library.Entry> libraryEntry() {
         return Library.builtIn().entries().stream()
-                .filter(entry -> entry.type() == type)
+                .filter(libraryEntry -> libraryEntry.type() == type)
                 .findFirst();
     }
 
     /// Returns the class's source file, relative to the working directory if it is below it.
     /// Returns empty for a nested class, which has no file of its own.
-    Optional<Path> source() {
+    Optional<Path> findSourceFile() {
         if (type.getEnclosingClass() != null) {
             return Optional.empty();
         }
-        var file = type.getName().replace('.', '/') + ".java";
+        var relativePath = type.getName().replace('.', '/') + ".java";
         var workingDirectory = Path.of("").toAbsolutePath();
         return candidateRoots(workingDirectory)
                 .flatMap(folder -> SOURCE_ROOTS.stream().map(folder::resolve))
-                .map(root -> root.resolve(file))
+                .map(sourceRoot -> sourceRoot.resolve(relativePath))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .map(found ->
-                        found.startsWith(workingDirectory)
-                                ? workingDirectory.relativize(found)
-                                : found);
+                .map(sourceFile ->
+                        sourceFile.startsWith(workingDirectory)
+                                ? workingDirectory.relativize(sourceFile)
+                                : sourceFile);
     }
 
     /// Returns the folders that may be the project's root: the class folder and its ancestors,
     /// nearest first, and then the working directory. For a jar, returns the module that built it.
     private Stream<Path> candidateRoots(Path workingDirectory) {
-        return ClassPath.placeOf(type).stream()
+        return ClassPath.codeLocationOf(type).stream()
                 .flatMap(entry ->
                         Files.isDirectory(entry)
                                 ? Stream.concat(ancestors(entry), Stream.of(workingDirectory))

@@ -30,27 +30,30 @@ final class ProtocolFinder {
     private ProtocolFinder() {}
 
     /// See [Loader#discover].
-    static List<String> in(Path folder, Libraries libraries) {
+    static List<String> findInFolder(Path folder, Libraries libraries) {
         if (!Files.isDirectory(folder)) {
             throw new LoadException(
                     "no such folder: %s; specify a folder of Java sources".formatted(folder));
         }
         var modelNames = new ArrayList<String>();
-        var trees = new HashMap<Path, SourceTree>();
-        for (var path : SourceReader.below(folder.resolve("."), SourceReader::isSource)) {
+        var sourceTreesByFolder = new HashMap<Path, SourceTree>();
+        for (var path :
+                SourceReader.listFilesRecursively(folder.resolve("."), SourceReader::isSource)) {
             try {
-                var file = read(path);
-                var tree =
-                        trees.computeIfAbsent(
+                var file = readSource(path);
+                var sourceTree =
+                        sourceTreesByFolder.computeIfAbsent(
                                 path.resolveSibling(""), _ -> new SourceTree(List.of(file)));
-                var outline = tree.outline(file);
-                boolean namesProtocol = tree.inherits(outline, Set.of("Protocol"));
+                var outline = sourceTree.outlineOf(file);
+                boolean inheritsProtocol = sourceTree.inheritsFromAny(outline, Set.of("Protocol"));
                 boolean mayExtendLibrary =
-                        !libraries.all().isEmpty()
+                        !libraries.allEntries().isEmpty()
                                 && outline.types().stream()
-                                        .anyMatch(type -> !type.supertypes().isEmpty());
-                if (namesProtocol || mayExtendLibrary || file.text().contains("dev.ironwright.")) {
-                    modelNames.addAll(in(outline, tree, libraries, namesProtocol));
+                                        .anyMatch(type -> !type.supertypeNames().isEmpty());
+                if (inheritsProtocol
+                        || mayExtendLibrary
+                        || file.text().contains("dev.ironwright.")) {
+                    modelNames.addAll(findInFile(outline, sourceTree, libraries, inheritsProtocol));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -59,7 +62,7 @@ final class ProtocolFinder {
         return modelNames;
     }
 
-    private static SourceFile read(Path path) throws IOException {
+    private static SourceFile readSource(Path path) throws IOException {
         var name = path.normalize().toString();
         try {
             return SourceReader.read(path, name);
@@ -68,78 +71,85 @@ final class ProtocolFinder {
         }
     }
 
-    private static List<String> in(
-            SourceOutline file, SourceTree tree, Libraries libraries, boolean namesProtocol)
+    private static List<String> findInFile(
+            SourceOutline file,
+            SourceTree sourceTree,
+            Libraries libraries,
+            boolean inheritsProtocol)
             throws IOException {
-        var names = new ArrayList<String>();
-        boolean unresolved = false;
-        try (var path = new SourcePath(tree, libraries)) {
-            var task = path.task(List.of(file.file()));
-            var prefix = file.packageName().isEmpty() ? "" : file.packageName() + ".";
+        var protocolNames = new ArrayList<String>();
+        boolean hasUnresolvedTypes = false;
+        try (var sourcePath = new SourcePathFileManager(sourceTree, libraries)) {
+            var task = sourcePath.newJavacTask(List.of(file.file()));
+            var packagePrefix = file.packageName().isEmpty() ? "" : file.packageName() + ".";
             var declaredTypes =
                     file.topLevelNames().stream()
                             .flatMap(name ->
                                     Stream.ofNullable(
-                                            task.getElements().getTypeElement(prefix + name)))
-                            .flatMap(ProtocolFinder::withMembers)
+                                            task.getElements()
+                                                    .getTypeElement(packagePrefix + name)))
+                            .flatMap(ProtocolFinder::withNestedTypes)
                             .toList();
-            for (var type : declaredTypes) {
-                var allSupertypes = supertypes(type, task.getTypes());
-                if (!type.getModifiers().contains(Modifier.ABSTRACT)) {
-                    unresolved |=
-                            allSupertypes.stream().anyMatch(it -> it.getKind() == TypeKind.ERROR);
-                    if (contains(allSupertypes, Protocol.class)
-                            && !contains(allSupertypes, Specification.class)) {
-                        names.add(type.getSimpleName().toString());
+            for (var declaredType : declaredTypes) {
+                var allSupertypes = supertypes(declaredType, task.getTypes());
+                if (!declaredType.getModifiers().contains(Modifier.ABSTRACT)) {
+                    hasUnresolvedTypes |=
+                            allSupertypes.stream()
+                                    .anyMatch(supertype -> supertype.getKind() == TypeKind.ERROR);
+                    if (containsClass(allSupertypes, Protocol.class)
+                            && !containsClass(allSupertypes, Specification.class)) {
+                        protocolNames.add(declaredType.getSimpleName().toString());
                     }
                 }
             }
-            unresolved |= declaredTypes.isEmpty() || !file.hasBalancedBraces();
+            hasUnresolvedTypes |= declaredTypes.isEmpty() || !file.hasBalancedBraces();
         }
         var name = file.file().name();
-        if (names.isEmpty()) {
-            boolean hasSetup =
-                    file.names().containsAll(List.of("Setup", "setup"))
-                            && !tree.inherits(file, Set.of("Specification"));
-            return unresolved && (namesProtocol || hasSetup) ? List.of(name) : List.of();
+        if (protocolNames.isEmpty()) {
+            boolean mentionsSetup =
+                    file.mentionedNames().containsAll(List.of("Setup", "setup"))
+                            && !sourceTree.inheritsFromAny(file, Set.of("Specification"));
+            return hasUnresolvedTypes && (inheritsProtocol || mentionsSetup)
+                    ? List.of(name)
+                    : List.of();
         }
         boolean isOnlyProtocol =
-                names.size() == 1
-                        && tree.references(file).isEmpty()
-                        && !tree.inherits(file, Set.of("Specification"));
-        return names.stream()
-                .map(type ->
-                        isOnlyProtocol || file.file().simpleName().equals(type + ".java")
+                protocolNames.size() == 1
+                        && sourceTree.referencedFiles(file).isEmpty()
+                        && !sourceTree.inheritsFromAny(file, Set.of("Specification"));
+        return protocolNames.stream()
+                .map(declaredType ->
+                        isOnlyProtocol || file.file().simpleName().equals(declaredType + ".java")
                                 ? name
-                                : name + ":" + type)
+                                : name + ":" + declaredType)
                 .toList();
     }
 
-    private static Stream<TypeElement> withMembers(TypeElement type) {
+    private static Stream<TypeElement> withNestedTypes(TypeElement type) {
         return Stream.concat(
                 Stream.of(type),
                 ElementFilter.typesIn(type.getEnclosedElements()).stream()
-                        .flatMap(ProtocolFinder::withMembers));
+                        .flatMap(ProtocolFinder::withNestedTypes));
     }
 
     /// Returns all erased supertypes of a type, including those that javac could not resolve.
-    private static List<TypeMirror> supertypes(TypeElement type, Types types) {
+    private static List<TypeMirror> supertypes(TypeElement type, Types typeUtils) {
         var directSupertypes = new ArrayList<TypeMirror>(type.getInterfaces());
         directSupertypes.add(type.getSuperclass());
         var allSupertypes = new ArrayList<TypeMirror>();
-        for (var each : directSupertypes) {
-            if (each.getKind() == TypeKind.DECLARED
-                    && types.asElement(each) instanceof TypeElement parent) {
-                allSupertypes.add(types.erasure(parent.asType()));
-                allSupertypes.addAll(supertypes(parent, types));
+        for (var supertype : directSupertypes) {
+            if (supertype.getKind() == TypeKind.DECLARED
+                    && typeUtils.asElement(supertype) instanceof TypeElement supertypeElement) {
+                allSupertypes.add(typeUtils.erasure(supertypeElement.asType()));
+                allSupertypes.addAll(supertypes(supertypeElement, typeUtils));
             } else {
-                allSupertypes.add(each);
+                allSupertypes.add(supertype);
             }
         }
         return allSupertypes;
     }
 
-    private static boolean contains(List<TypeMirror> types, Class<?> target) {
-        return types.stream().map(TypeMirror::toString).anyMatch(target.getName()::equals);
+    private static boolean containsClass(List<TypeMirror> types, Class<?> targetClass) {
+        return types.stream().map(TypeMirror::toString).anyMatch(targetClass.getName()::equals);
     }
 }

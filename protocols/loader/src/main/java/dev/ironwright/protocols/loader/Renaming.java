@@ -31,10 +31,12 @@ import javax.lang.model.util.ElementFilter;
 public final class Renaming {
 
     /// An occurrence of an identifier in a file, and the element that it resolves to.
-    private record Occurrence(SourceFile file, int start, String name, Element element) {
+    private record Occurrence(SourceFile file, int startOffset, String name, Element element) {
 
         boolean covers(SourceFile otherFile, int offset) {
-            return file.equals(otherFile) && start <= offset && offset <= start + name.length();
+            return file.equals(otherFile)
+                    && startOffset <= offset
+                    && offset <= startOffset + name.length();
         }
     }
 
@@ -52,9 +54,9 @@ public final class Renaming {
     ///
     /// @throws LoadException if the new name is invalid or conflicts with another
     public static List<SourceFile> rename(
-            List<SourceFile> files, SourceFile file, int offset, String name) {
-        if (!SourceVersion.isIdentifier(name) || SourceVersion.isKeyword(name)) {
-            throw new LoadException("“%s” is not a valid Java identifier.".formatted(name));
+            List<SourceFile> files, SourceFile file, int offset, String newName) {
+        if (!SourceVersion.isIdentifier(newName) || SourceVersion.isKeyword(newName)) {
+            throw new LoadException("“%s” is not a valid Java identifier.".formatted(newName));
         }
         var occurrences = occurrencesAt(files, file, offset);
         if (occurrences.isEmpty()) {
@@ -62,36 +64,46 @@ public final class Renaming {
                     "There is nothing to rename here. Select a name that this model declares.");
         }
         var renamedFiles =
-                files.stream().map(each -> replaceOccurrences(each, occurrences, name)).toList();
+                files.stream()
+                        .map(sourceFile -> replaceOccurrences(sourceFile, occurrences, newName))
+                        .toList();
         requireCompiles(files, renamedFiles);
         var firstOccurrence = occurrences.getFirst();
-        int index = files.indexOf(firstOccurrence.file());
-        if (occurrencesAt(renamedFiles, renamedFiles.get(index), firstOccurrence.start()).size()
+        int fileIndex = files.indexOf(firstOccurrence.file());
+        if (occurrencesAt(renamedFiles, renamedFiles.get(fileIndex), firstOccurrence.startOffset())
+                        .size()
                 != occurrences.size()) {
             throw new LoadException(
                     "“%s” conflicts with another declaration. Choose a different name."
-                            .formatted(name));
+                            .formatted(newName));
         }
         return renamedFiles;
     }
 
     /// Throws a [LoadException] if the sources compiled before the renaming, but not after it.
-    private static void requireCompiles(List<SourceFile> before, List<SourceFile> after) {
-        var compiler = ResolvedSources.compiler();
-        var result = compiler.compile(after);
-        if (!result.succeeded() && compiler.compile(before).succeeded()) {
+    private static void requireCompiles(
+            List<SourceFile> originalFiles, List<SourceFile> renamedFiles) {
+        var compiler = ResolvedSources.newCompiler();
+        var result = compiler.compile(renamedFiles);
+        if (!result.succeeded() && compiler.compile(originalFiles).succeeded()) {
             var firstError = CompilerMessages.of(result.messages()).errors().getFirst();
             throw new LoadException("The model would not compile: " + firstError.message());
         }
     }
 
     private static SourceFile replaceOccurrences(
-            SourceFile file, List<Occurrence> occurrences, String name) {
+            SourceFile file, List<Occurrence> occurrences, String newName) {
         var text = new StringBuilder(file.text());
         occurrences.stream()
-                .filter(it -> it.file().equals(file))
-                .sorted((one, other) -> Integer.compare(other.start(), one.start()))
-                .forEach(it -> text.replace(it.start(), it.start() + it.name().length(), name));
+                .filter(occurrence -> occurrence.file().equals(file))
+                .sorted((firstOccurrence, secondOccurrence) ->
+                        Integer.compare(
+                                secondOccurrence.startOffset(), firstOccurrence.startOffset()))
+                .forEach(occurrence ->
+                        text.replace(
+                                occurrence.startOffset(),
+                                occurrence.startOffset() + occurrence.name().length(),
+                                newName));
         return new SourceFile(file.name(), text.toString());
     }
 
@@ -99,28 +111,37 @@ public final class Renaming {
     /// the model does not declare that symbol.
     private static List<Occurrence> occurrencesAt(
             List<SourceFile> files, SourceFile file, int offset) {
-        return ResolvedSources.read(
+        return ResolvedSources.withResolved(
                 files,
                 resolvedSources -> {
                     var allOccurrences = new ArrayList<Occurrence>();
                     resolvedSources
-                            .units()
-                            .forEach((each, unit) ->
+                            .syntaxTreesByFile()
+                            .forEach((sourceFile, compilationUnit) ->
                                     new OccurrenceCollector(
-                                                    resolvedSources, each, unit, allOccurrences)
-                                            .scan(new TreePath(unit), null));
-                    var targets =
+                                                    resolvedSources,
+                                                    sourceFile,
+                                                    compilationUnit,
+                                                    allOccurrences)
+                                            .scan(new TreePath(compilationUnit), null));
+                    var elementsToRename =
                             allOccurrences.stream()
-                                    .filter(it -> it.covers(file, offset))
+                                    .filter(occurrence -> occurrence.covers(file, offset))
                                     .findFirst()
-                                    .map(it ->
+                                    .map(occurrence ->
                                             linkedElements(
-                                                    resolvedSources, it.element(), allOccurrences))
+                                                    resolvedSources,
+                                                    occurrence.element(),
+                                                    allOccurrences))
                                     .orElse(Set.of());
-                    var starts = new TreeSet<String>();
+                    var seenPositions = new TreeSet<String>();
                     return allOccurrences.stream()
-                            .filter(it -> targets.contains(it.element()))
-                            .filter(it -> starts.add(it.file().name() + ":" + it.start()))
+                            .filter(occurrence -> elementsToRename.contains(occurrence.element()))
+                            .filter(occurrence ->
+                                    seenPositions.add(
+                                            occurrence.file().name()
+                                                    + ":"
+                                                    + occurrence.startOffset()))
                             .toList();
                 });
     }
@@ -130,25 +151,30 @@ public final class Renaming {
     /// them is declared outside the model.
     private static Set<Element> linkedElements(
             ResolvedSources resolvedSources, Element element, List<Occurrence> allOccurrences) {
-        var owner = element.getEnclosingElement();
-        var record = owner instanceof ExecutableElement ? owner.getEnclosingElement() : owner;
-        if (record instanceof TypeElement type && type.getKind() == ElementKind.RECORD) {
-            var component = componentElements(resolvedSources, type, element);
-            if (!component.isEmpty()) {
-                return component;
+        var enclosingElement = element.getEnclosingElement();
+        var enclosingType =
+                enclosingElement instanceof ExecutableElement
+                        ? enclosingElement.getEnclosingElement()
+                        : enclosingElement;
+        if (enclosingType instanceof TypeElement type && type.getKind() == ElementKind.RECORD) {
+            var componentElements = componentElements(resolvedSources, type, element);
+            if (!componentElements.isEmpty()) {
+                return componentElements;
             }
         }
         var linkedElements =
                 element instanceof ExecutableElement method
-                        ? overrideFamily(resolvedSources, method, allOccurrences)
+                        ? methodsRelatedByOverride(resolvedSources, method, allOccurrences)
                         : Set.of(element);
         var isDeclaredInModel =
                 linkedElements.stream()
-                        .allMatch(it -> resolvedSources.trees().getTree(it) != null || isLocal(it));
+                        .allMatch(linkedElement ->
+                                resolvedSources.trees().getTree(linkedElement) != null
+                                        || isDeclaredInMethod(linkedElement));
         return isDeclaredInModel ? Set.copyOf(linkedElements) : Set.of();
     }
 
-    private static boolean isLocal(Element element) {
+    private static boolean isDeclaredInMethod(Element element) {
         return element.getEnclosingElement() instanceof ExecutableElement;
     }
 
@@ -157,7 +183,7 @@ public final class Renaming {
         var name = element.getSimpleName();
         var component =
                 record.getRecordComponents().stream()
-                        .filter(it -> it.getSimpleName().equals(name))
+                        .filter(member -> member.getSimpleName().equals(name))
                         .findFirst();
         if (component.isEmpty()) {
             return Set.of();
@@ -166,62 +192,69 @@ public final class Renaming {
         linkedElements.add(component.get());
         linkedElements.add(component.get().getAccessor());
         ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
-                .filter(it -> it.getSimpleName().equals(name))
+                .filter(member -> member.getSimpleName().equals(name))
                 .forEach(linkedElements::add);
         ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
                 .filter(resolvedSources.task().getElements()::isCanonicalConstructor)
-                .flatMap(it -> it.getParameters().stream())
-                .filter(it -> it.getSimpleName().equals(name))
+                .flatMap(member -> member.getParameters().stream())
+                .filter(member -> member.getSimpleName().equals(name))
                 .forEach(linkedElements::add);
         return linkedElements.contains(element) ? linkedElements : Set.of();
     }
 
     /// Returns the method and all methods that override it or that it overrides, transitively.
-    private static Set<Element> overrideFamily(
+    private static Set<Element> methodsRelatedByOverride(
             ResolvedSources resolvedSources,
             ExecutableElement method,
             List<Occurrence> allOccurrences) {
-        var elements = resolvedSources.task().getElements();
-        var family = new HashSet<Element>(Set.of(method));
-        var candidates = new HashSet<ExecutableElement>();
+        var elementUtils = resolvedSources.task().getElements();
+        var relatedMethods = new HashSet<Element>(Set.of(method));
+        var candidateMethods = new HashSet<ExecutableElement>();
         for (var occurrence : allOccurrences) {
-            if (occurrence.element() instanceof ExecutableElement other
-                    && other.getSimpleName().equals(method.getSimpleName())) {
-                candidates.add(other);
+            if (occurrence.element() instanceof ExecutableElement sameNameMethod
+                    && sameNameMethod.getSimpleName().equals(method.getSimpleName())) {
+                candidateMethods.add(sameNameMethod);
             }
         }
         if (method.getEnclosingElement() instanceof TypeElement type) {
-            ElementFilter.methodsIn(elements.getAllMembers(type)).stream()
-                    .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
-                    .forEach(candidates::add);
+            ElementFilter.methodsIn(elementUtils.getAllMembers(type)).stream()
+                    .filter(candidate -> candidate.getSimpleName().equals(method.getSimpleName()))
+                    .forEach(candidateMethods::add);
             resolvedSources.task().getTypes().directSupertypes(type.asType()).stream()
                     .map(resolvedSources.task().getTypes()::asElement)
-                    .flatMap(it ->
-                            ElementFilter.methodsIn(elements.getAllMembers((TypeElement) it))
+                    .flatMap(candidate ->
+                            ElementFilter.methodsIn(
+                                    elementUtils.getAllMembers((TypeElement) candidate))
                                     .stream())
-                    .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
-                    .forEach(candidates::add);
+                    .filter(candidate -> candidate.getSimpleName().equals(method.getSimpleName()))
+                    .forEach(candidateMethods::add);
         }
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown =
-                    candidates.removeIf(it ->
-                            family.stream()
-                                            .anyMatch(known ->
+        boolean foundMoreMethods = true;
+        while (foundMoreMethods) {
+            foundMoreMethods =
+                    candidateMethods.removeIf(candidate ->
+                            relatedMethods.stream()
+                                            .anyMatch(relatedMethod ->
                                                     eitherOverrides(
                                                             resolvedSources,
-                                                            (ExecutableElement) known,
-                                                            it))
-                                    && family.add(it));
+                                                            (ExecutableElement) relatedMethod,
+                                                            candidate))
+                                    && relatedMethods.add(candidate));
         }
-        return family;
+        return relatedMethods;
     }
 
     private static boolean eitherOverrides(
-            ResolvedSources resolvedSources, ExecutableElement one, ExecutableElement other) {
-        var elements = resolvedSources.task().getElements();
-        return elements.overrides(one, other, (TypeElement) one.getEnclosingElement())
-                || elements.overrides(other, one, (TypeElement) other.getEnclosingElement());
+            ResolvedSources resolvedSources,
+            ExecutableElement firstMethod,
+            ExecutableElement secondMethod) {
+        var elementUtils = resolvedSources.task().getElements();
+        return elementUtils.overrides(
+                        firstMethod, secondMethod, (TypeElement) firstMethod.getEnclosingElement())
+                || elementUtils.overrides(
+                        secondMethod,
+                        firstMethod,
+                        (TypeElement) secondMethod.getEnclosingElement());
     }
 
     /// Collects the names in a file that the compiler has resolved.
@@ -230,35 +263,43 @@ public final class Renaming {
 
         private final ResolvedSources resolvedSources;
         private final SourceFile file;
-        private final CompilationUnitTree unit;
-        private final List<Occurrence> results;
+        private final CompilationUnitTree compilationUnit;
+        private final List<Occurrence> occurrences;
 
         OccurrenceCollector(
                 ResolvedSources resolvedSources,
                 SourceFile file,
-                CompilationUnitTree unit,
-                List<Occurrence> results) {
+                CompilationUnitTree compilationUnit,
+                List<Occurrence> occurrences) {
             this.resolvedSources = resolvedSources;
             this.file = file;
-            this.unit = unit;
-            this.results = results;
+            this.compilationUnit = compilationUnit;
+            this.occurrences = occurrences;
         }
 
-        private int start(Tree tree) {
-            return (int) resolvedSources.trees().getSourcePositions().getStartPosition(unit, tree);
+        private int startOffsetOf(Tree tree) {
+            return (int)
+                    resolvedSources
+                            .trees()
+                            .getSourcePositions()
+                            .getStartPosition(compilationUnit, tree);
         }
 
-        private int end(@Nullable Tree tree) {
+        private int endOffsetOf(@Nullable Tree tree) {
             return tree == null
                     ? -1
-                    : (int) resolvedSources.trees().getSourcePositions().getEndPosition(unit, tree);
+                    : (int)
+                            resolvedSources
+                                    .trees()
+                                    .getSourcePositions()
+                                    .getEndPosition(compilationUnit, tree);
         }
 
         /// Records an occurrence of a name. Ignores compiler-generated nodes, which are not in
         /// the source text.
-        private void add(int start, String name, @Nullable Element element) {
-            if (element != null && start >= 0 && file.text().startsWith(name, start)) {
-                results.add(new Occurrence(file, start, name, element));
+        private void addOccurrence(int startOffset, String name, @Nullable Element element) {
+            if (element != null && startOffset >= 0 && file.text().startsWith(name, startOffset)) {
+                occurrences.add(new Occurrence(file, startOffset, name, element));
             }
         }
 
@@ -272,25 +313,25 @@ public final class Renaming {
             if (!name.isEmpty()
                     && searchStart >= 0
                     && matcher.find(searchStart)
-                    && matcher.end() <= end(tree)) {
-                add(matcher.start(), name, element);
+                    && matcher.end() <= endOffsetOf(tree)) {
+                addOccurrence(matcher.start(), name, element);
             }
         }
 
-        private @Nullable Element element() {
+        private @Nullable Element currentElement() {
             return resolvedSources.trees().getElement(getCurrentPath());
         }
 
         @Override
         public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void unused) {
-            add(start(tree), tree.getName().toString(), element());
+            addOccurrence(startOffsetOf(tree), tree.getName().toString(), currentElement());
             return null;
         }
 
         @Override
         public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void unused) {
             var name = tree.getIdentifier().toString();
-            add(end(tree) - name.length(), name, element());
+            addOccurrence(endOffsetOf(tree) - name.length(), name, currentElement());
             return super.visitMemberSelect(tree, null);
         }
 
@@ -298,16 +339,16 @@ public final class Renaming {
         public @Nullable Void visitMemberReference(
                 MemberReferenceTree tree, @Nullable Void unused) {
             var name = tree.getName().toString();
-            add(end(tree) - name.length(), name, element());
+            addOccurrence(endOffsetOf(tree) - name.length(), name, currentElement());
             return super.visitMemberReference(tree, null);
         }
 
         @Override
         public @Nullable Void visitVariable(VariableTree tree, @Nullable Void unused) {
-            var element = element();
-            int searchStart = Math.max(start(tree), end(tree.getModifiers()));
+            var element = currentElement();
+            int searchStart = Math.max(startOffsetOf(tree), endOffsetOf(tree.getModifiers()));
             if (element == null || element.getKind() != ElementKind.ENUM_CONSTANT) {
-                searchStart = Math.max(searchStart, end(tree.getType()));
+                searchStart = Math.max(searchStart, endOffsetOf(tree.getType()));
             }
             addDeclaration(searchStart, tree, tree.getName().toString(), element);
             return super.visitVariable(tree, null);
@@ -315,13 +356,13 @@ public final class Renaming {
 
         @Override
         public @Nullable Void visitMethod(MethodTree tree, @Nullable Void unused) {
-            var element = element();
+            var element = currentElement();
             var isConstructor = tree.getName().contentEquals("<init>");
             var namedElement =
                     isConstructor && element != null ? element.getEnclosingElement() : element;
-            int searchStart = Math.max(start(tree), end(tree.getModifiers()));
+            int searchStart = Math.max(startOffsetOf(tree), endOffsetOf(tree.getModifiers()));
             addDeclaration(
-                    Math.max(searchStart, end(tree.getReturnType())),
+                    Math.max(searchStart, endOffsetOf(tree.getReturnType())),
                     tree,
                     namedElement == null ? "" : namedElement.getSimpleName().toString(),
                     namedElement);
@@ -331,10 +372,10 @@ public final class Renaming {
         @Override
         public @Nullable Void visitClass(ClassTree tree, @Nullable Void unused) {
             addDeclaration(
-                    Math.max(start(tree), end(tree.getModifiers())),
+                    Math.max(startOffsetOf(tree), endOffsetOf(tree.getModifiers())),
                     tree,
                     tree.getSimpleName().toString(),
-                    element());
+                    currentElement());
             return super.visitClass(tree, null);
         }
     }

@@ -16,10 +16,11 @@ import java.util.function.Function;
 /// Source files after javac's name and type resolution, which may be partial if they have
 /// errors.
 ///
-/// @param units the syntax tree of each file, in input order
-record ResolvedSources(JavacTask task, Trees trees, Map<SourceFile, CompilationUnitTree> units) {
+/// @param syntaxTreesByFile the syntax tree of each file, in input order
+record ResolvedSources(
+        JavacTask task, Trees trees, Map<SourceFile, CompilationUnitTree> syntaxTreesByFile) {
 
-    private static final List<String> OPTIONS =
+    private static final List<String> JAVAC_OPTIONS =
             List.of(
                     "-proc:none",
                     "-nowarn",
@@ -29,30 +30,35 @@ record ResolvedSources(JavacTask task, Trees trees, Map<SourceFile, CompilationU
                     // Code that is being edited has errors, but must still be resolved.
                     "--should-stop=ifError=FLOW");
 
-    static MemoryCompiler compiler() {
-        return new MemoryCompiler(OPTIONS, ClassPath.ofModels(), MemoryCompiler.Names.ANY);
+    static MemoryCompiler newCompiler() {
+        return new MemoryCompiler(
+                JAVAC_OPTIONS, ClassPath.modelLibraries(), MemoryCompiler.Names.ANY);
     }
 
-    /// Resolves these files and passes them to `reader`. The result of the resolution is valid
+    /// Resolves these files and passes them to `action`. The result of the resolution is valid
     /// only during that call.
-    static <T> T read(List<SourceFile> files, Function<ResolvedSources, T> reader) {
-        return compiler()
+    static <T> T withResolved(List<SourceFile> files, Function<ResolvedSources, T> action) {
+        return newCompiler()
                 .read(
                         files,
                         task -> {
-                            var javac = (JavacTask) task;
-                            var units = new LinkedHashMap<SourceFile, CompilationUnitTree>();
+                            var javacTask = (JavacTask) task;
+                            var syntaxTreesByFile =
+                                    new LinkedHashMap<SourceFile, CompilationUnitTree>();
                             try {
                                 var fileIterator = files.iterator();
-                                for (var unit : javac.parse()) {
-                                    units.put(fileIterator.next(), unit);
+                                for (var compilationUnit : javacTask.parse()) {
+                                    syntaxTreesByFile.put(fileIterator.next(), compilationUnit);
                                 }
-                                javac.analyze();
+                                javacTask.analyze();
                             } catch (IOException e) {
                                 throw new UncheckedIOException(e);
                             }
-                            return reader.apply(
-                                    new ResolvedSources(javac, Trees.instance(javac), units));
+                            return action.apply(
+                                    new ResolvedSources(
+                                            javacTask,
+                                            Trees.instance(javacTask),
+                                            syntaxTreesByFile));
                         });
     }
 }

@@ -18,7 +18,7 @@ public record SourceFile(String name, String text) {
     }
 
     /// A line, from 1; empty when there is none with this number.
-    String line(int number) {
-        return number < 1 ? "" : text.lines().skip(number - 1L).findFirst().orElse("");
+    String lineText(int lineNumber) {
+        return lineNumber < 1 ? "" : text.lines().skip(lineNumber - 1L).findFirst().orElse("");
     }
 }

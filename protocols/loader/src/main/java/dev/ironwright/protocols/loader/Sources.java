@@ -17,24 +17,27 @@ import java.util.Optional;
 public final class Sources {
 
     private final Supplier<List<SourceFile>> files;
-    private final Supplier<List<ParsedFile>> parsed;
-    private final Supplier<Map<String, DeclaredType>> types;
+    private final Supplier<List<ParsedFile>> parsedFiles;
+    private final Supplier<Map<String, DeclaredType>> typesByName;
 
-    /// @param files reads them; called once, and only when somebody asks
-    Sources(Supplier<List<SourceFile>> files) {
-        this.files = Suppliers.memoize(files);
-        this.parsed = Suppliers.memoize(() -> files().stream().map(ParsedFile::of).toList());
-        this.types = Suppliers.memoize(this::byName);
+    /// @param fileReader reads them; called once, and only when somebody asks
+    Sources(Supplier<List<SourceFile>> fileReader) {
+        this.files = Suppliers.memoize(fileReader);
+        this.parsedFiles = Suppliers.memoize(() -> files().stream().map(ParsedFile::of).toList());
+        this.typesByName = Suppliers.memoize(this::indexTypesByName);
     }
 
     static Sources of(List<SourceFile> files) {
         return new Sources(() -> files);
     }
 
-    private Map<String, DeclaredType> byName() {
-        var byName = new LinkedHashMap<String, DeclaredType>();
-        parsedFiles().forEach(file -> file.types().forEach(type -> byName.put(type.name(), type)));
-        return byName;
+    private Map<String, DeclaredType> indexTypesByName() {
+        var declarationsByName = new LinkedHashMap<String, DeclaredType>();
+        parsedFiles()
+                .forEach(file ->
+                        file.declaredTypes()
+                                .forEach(type -> declarationsByName.put(type.binaryName(), type)));
+        return declarationsByName;
     }
 
     /// The files, the model's own first; none when only classes were found.
@@ -44,21 +47,22 @@ public final class Sources {
 
     /// For internal use; this member is not public API.
     public List<ParsedFile> parsedFiles() {
-        return parsed.get();
+        return parsedFiles.get();
     }
 
-    /// The lines that declare this type, with its doc comment; nothing when it is declared elsewhere.
+    /// The lines that declare this type, with its doc comment; nothing when it is declared
+    /// elsewhere.
     public Optional<Span> locate(Class<?> type) {
-        return declared(type.getName()).map(DeclaredType::span);
+        return declarationOf(type.getName()).map(DeclaredType::lineSpan);
     }
 
     /// Returns the lines of a site: its line if known, otherwise its member or its type.
     public Optional<Span> locate(Mistake.Site site) {
-        return declared(site.type())
+        return declarationOf(site.type())
                 .map(type ->
                         site.line() > 0
-                                ? new Span(type.in().file(), site.line(), site.line())
-                                : type.span(site.member()).orElseGet(type::span));
+                                ? new Span(type.parsedFile().file(), site.line(), site.line())
+                                : type.lineSpan(site.member()).orElseGet(type::lineSpan));
     }
 
     /// Returns the error with its line number filled in from the sources, if it had none.
@@ -67,25 +71,30 @@ public final class Sources {
         if (site.line() > 0) {
             return error;
         }
-        var line = declared(site.type()).map(type -> type.lineOfName(site.member())).orElse(0);
+        var lineNumber =
+                declarationOf(site.type()).map(type -> type.lineOfName(site.member())).orElse(0);
         var locatedSite =
-                new Mistake.Site(site.type(), site.member(), line, site.action(), site.state());
+                new Mistake.Site(
+                        site.type(), site.member(), lineNumber, site.action(), site.state());
         return new Mistake(error.kind(), locatedSite, error.what(), error.usualCause());
     }
 
     /// Returns a diagnostic that is located at a type's declaration. For internal use; this
     /// member is not public API.
     public Diagnostic about(Class<?> type, String message) {
-        return declared(type.getName())
+        return declarationOf(type.getName())
                 .map(declaration ->
                         Diagnostic.of(
-                                declaration.in().file(), declaration.lineOfName(""), 0, message))
+                                declaration.parsedFile().file(),
+                                declaration.lineOfName(""),
+                                0,
+                                message))
                 .orElseGet(() -> Diagnostic.of(type.getName(), message));
     }
 
     /// Returns the declaration of a type, or empty if no source file declares it.
-    Optional<DeclaredType> declared(Class<?> type) {
-        return Optional.ofNullable(types.get().get(type.getName()));
+    Optional<DeclaredType> declarationOf(Class<?> type) {
+        return Optional.ofNullable(typesByName.get().get(type.getName()));
     }
 
     /// Returns the index of the file that contains a site, or the number of files if none
@@ -96,16 +105,16 @@ public final class Sources {
 
     /// The text of the type's doc comment, without the slashes.
     public Optional<String> doc(Class<?> type) {
-        return declared(type.getName()).flatMap(DeclaredType::doc);
+        return declarationOf(type.getName()).flatMap(DeclaredType::docText);
     }
 
     /// Returns the declaration of a type. Local and anonymous classes are not indexed, so they
     /// resolve to the nearest enclosing named type.
-    private Optional<DeclaredType> declared(String binaryName) {
+    private Optional<DeclaredType> declarationOf(String binaryName) {
         var name = binaryName;
-        while (!types.get().containsKey(name) && name.contains("$")) {
+        while (!typesByName.get().containsKey(name) && name.contains("$")) {
             name = name.substring(0, name.lastIndexOf('$'));
         }
-        return Optional.ofNullable(types.get().get(name));
+        return Optional.ofNullable(typesByName.get().get(name));
     }
 }

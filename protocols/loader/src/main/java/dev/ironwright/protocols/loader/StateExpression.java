@@ -24,26 +24,26 @@ import java.util.function.Function;
 /// use clocks, randomness or I/O.
 public final class StateExpression {
 
-    private final Function<List<?>, ?> code;
+    private final Function<List<?>, ?> compiledFunction;
 
-    private StateExpression(Function<List<?>, ?> code) {
-        this.code = code;
+    private StateExpression(Function<List<?>, ?> compiledFunction) {
+        this.compiledFunction = compiledFunction;
     }
 
     /// Compiles an expression.
     ///
-    /// @param variables the name and Java type of each available variable, in order
+    /// @param variableTypesByName the name and Java type of each available variable, in order
     /// @throws LoadException with a short explanation if the expression is invalid
     public static StateExpression compile(
-            Loaded model, String text, Map<String, String> variables) {
-        var configuration = new ParserConfiguration().setLanguageLevel(LanguageLevel.JAVA_25);
-        if (!new JavaParser(configuration).parseExpression(text).isSuccessful()) {
+            Loaded model, String expressionText, Map<String, String> variableTypesByName) {
+        var parserConfiguration = new ParserConfiguration().setLanguageLevel(LanguageLevel.JAVA_25);
+        if (!new JavaParser(parserConfiguration).parseExpression(expressionText).isSuccessful()) {
             throw new LoadException("This is not a complete Java expression.");
         }
-        var protocol = model.model().type();
+        var protocolClass = model.model().type();
         var enclosingType =
                 model.sources()
-                        .declared(protocol)
+                        .declarationOf(protocolClass)
                         .orElseThrow(() ->
                                 new LoadException(
                                         "Expressions require the model's source, which"
@@ -52,31 +52,32 @@ public final class StateExpression {
         var files = model.sources().files();
         var extraClassPath =
                 new Libraries(
-                                ClassPath.placeOf(protocol).stream().toList(),
+                                ClassPath.codeLocationOf(protocolClass).stream().toList(),
                                 Loader.classPath(model.model()))
-                        .all();
+                        .allEntries();
         var classFile =
                 new ExpressionCompiler(enclosingType, files, extraClassPath)
-                        .compile(text, variables);
-        return new StateExpression(define(protocol, classFile));
+                        .compile(expressionText, variableTypesByName);
+        return new StateExpression(defineAndInstantiate(protocolClass, classFile));
     }
 
     /// Evaluates the expression, and propagates any exception that it throws.
     ///
-    /// @param values the values of the variables, in order
-    public @Nullable Object valueOf(List<?> values) {
-        return code.apply(values);
+    /// @param variableValues the values of the variables, in order
+    public @Nullable Object valueOf(List<?> variableValues) {
+        return compiledFunction.apply(variableValues);
     }
 
     /// Defines the compiled expression as a hidden nestmate of the protocol class, so that it
     /// can read private members, and returns an instance.
     @SuppressWarnings("unchecked")
-    private static Function<List<?>, ?> define(Class<?> protocol, byte[] classFile) {
+    private static Function<List<?>, ?> defineAndInstantiate(
+            Class<?> protocolClass, byte[] classFile) {
         try {
             var constructor =
-                    MethodHandles.privateLookupIn(protocol, lookupInModuleOf(protocol))
+                    MethodHandles.privateLookupIn(protocolClass, lookupInModuleOf(protocolClass))
                             .defineHiddenClass(
-                                    ExactArithmetic.in(classFile, protocol.getClassLoader()),
+                                    ExactArithmetic.in(classFile, protocolClass.getClassLoader()),
                                     true,
                                     MethodHandles.Lookup.ClassOption.NESTMATE)
                             .lookupClass()
@@ -91,42 +92,44 @@ public final class StateExpression {
     /// Returns a `Lookup` in the protocol's module, which is needed to define a nestmate of
     /// the protocol class. If that module is not ours, obtains the `Lookup` from a small class
     /// that is generated in the protocol's class loader.
-    private static synchronized MethodHandles.Lookup lookupInModuleOf(Class<?> protocol)
+    private static synchronized MethodHandles.Lookup lookupInModuleOf(Class<?> protocolClass)
             throws ReflectiveOperationException {
         var ownLookup = MethodHandles.lookup();
-        if (protocol.getModule().equals(ownLookup.lookupClass().getModule())) {
+        if (protocolClass.getModule().equals(ownLookup.lookupClass().getModule())) {
             return ownLookup;
         }
-        var name = protocol.getName() + "Door__";
-        Class<?> provider;
+        var providerClassName = protocolClass.getName() + "Door__";
+        Class<?> providerClass;
         try {
-            provider = Class.forName(name, true, protocol.getClassLoader());
+            providerClass = Class.forName(providerClassName, true, protocolClass.getClassLoader());
         } catch (ClassNotFoundException _) {
-            provider =
-                    MethodHandles.privateLookupIn(protocol, ownLookup)
-                            .defineClass(lookupProviderClass(name));
+            providerClass =
+                    MethodHandles.privateLookupIn(protocolClass, ownLookup)
+                            .defineClass(lookupProviderClass(providerClassName));
         }
-        return (MethodHandles.Lookup) provider.getMethod("lookup").invoke(null);
+        return (MethodHandles.Lookup) providerClass.getMethod("lookup").invoke(null);
     }
 
     /// Generates a class whose static method `lookup` returns `MethodHandles.lookup()`.
-    private static byte[] lookupProviderClass(String name) {
-        var type = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
+    private static byte[] lookupProviderClass(String providerClassName) {
+        var lookupMethodType = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
         return ClassFile.of()
                 .build(
-                        ClassDesc.of(name),
-                        provider ->
-                                provider.withFlags(ClassFile.ACC_PUBLIC)
+                        ClassDesc.of(providerClassName),
+                        classBuilder ->
+                                classBuilder
+                                        .withFlags(ClassFile.ACC_PUBLIC)
                                         .withMethodBody(
                                                 "lookup",
-                                                type,
+                                                lookupMethodType,
                                                 ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
-                                                code ->
-                                                        code.invokestatic(
+                                                codeBuilder ->
+                                                        codeBuilder
+                                                                .invokestatic(
                                                                         ConstantDescs
                                                                                 .CD_MethodHandles,
                                                                         "lookup",
-                                                                        type)
+                                                                        lookupMethodType)
                                                                 .areturn()));
     }
 }

@@ -19,7 +19,7 @@ public final class TextFile {
 
     /// The encodings with a byte-order mark. UTF-32 is first, because its mark starts with
     /// that of UTF-16.
-    private static final List<Charset> MARKED_ENCODINGS =
+    private static final List<Charset> ENCODINGS_WITH_BOM =
             List.of(
                     StandardCharsets.UTF_32LE,
                     StandardCharsets.UTF_32BE,
@@ -39,41 +39,42 @@ public final class TextFile {
     /// Decodes the bytes of a file, without the byte-order mark. For internal use; this member
     /// is not public API.
     public static String decode(byte[] bytes) throws UndecodableException {
-        var byteOrderMarkEncoding = encodingOf(bytes);
-        var mark = byteOrderMarkEncoding.map(charset -> markOf(charset).length).orElse(0);
-        return decode(bytes, mark, byteOrderMarkEncoding.orElse(StandardCharsets.UTF_8));
+        var bomEncoding = encodingOf(bytes);
+        var bomLength = bomEncoding.map(charset -> byteOrderMarkOf(charset).length).orElse(0);
+        return decode(bytes, bomLength, bomEncoding.orElse(StandardCharsets.UTF_8));
     }
 
     /// The encoding that the byte-order mark at the beginning of a file names.
     public static Optional<Charset> encodingOf(byte[] bytes) {
-        return MARKED_ENCODINGS.stream()
+        return ENCODINGS_WITH_BOM.stream()
                 .filter(charset -> {
-                    var mark = markOf(charset);
-                    return bytes.length >= mark.length
-                            && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
+                    var bomBytes = byteOrderMarkOf(charset);
+                    return bytes.length >= bomBytes.length
+                            && Arrays.equals(
+                                    bytes, 0, bomBytes.length, bomBytes, 0, bomBytes.length);
                 })
                 .findFirst();
     }
 
-    private static byte[] markOf(Charset charset) {
+    private static byte[] byteOrderMarkOf(Charset charset) {
         return BYTE_ORDER_MARK.getBytes(charset);
     }
 
-    private static String decode(byte[] bytes, int begin, Charset charset)
+    private static String decode(byte[] bytes, int startOffset, Charset charset)
             throws UndecodableException {
-        var in = ByteBuffer.wrap(bytes, begin, bytes.length - begin);
+        var in = ByteBuffer.wrap(bytes, startOffset, bytes.length - startOffset);
         var out = CharBuffer.allocate(bytes.length);
         // The decoder stops before the first malformed byte.
-        var result = charset.newDecoder().decode(in, out, true);
+        var decodeResult = charset.newDecoder().decode(in, out, true);
         var text = out.flip().toString();
-        var zero = text.indexOf('\0');
-        if (zero >= 0) {
+        var zeroCharIndex = text.indexOf('\0');
+        if (zeroCharIndex >= 0) {
             throw new UndecodableException(
-                    text.substring(0, zero),
+                    text.substring(0, zeroCharIndex),
                     "the file contains a zero byte, so it is binary or UTF-16 without"
                             + " a byte-order mark; save it as UTF-8");
         }
-        if (result.isError()) {
+        if (decodeResult.isError()) {
             throw new UndecodableException(
                     text,
                     "the byte 0x%02X cannot be decoded;"

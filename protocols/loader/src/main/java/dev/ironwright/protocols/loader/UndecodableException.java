@@ -9,13 +9,13 @@ public final class UndecodableException extends CharacterCodingException {
 
     private final int line;
     private final int column;
-    private final String rule;
+    private final String problem;
 
     /// @param precedingText the text up to what cannot be read
-    UndecodableException(String precedingText, String rule) {
+    UndecodableException(String precedingText, String problem) {
         this.line = Math.toIntExact(precedingText.chars().filter(c -> c == '\n').count()) + 1;
         this.column = precedingText.length() - precedingText.lastIndexOf('\n');
-        this.rule = rule;
+        this.problem = problem;
     }
 
     /// Returns the 1-based line of the first invalid byte.
@@ -31,11 +31,11 @@ public final class UndecodableException extends CharacterCodingException {
     /// Returns the problem and its remedy, without the line number. For internal use; this
     /// member is not public API.
     public String rule() {
-        return rule;
+        return problem;
     }
 
     @Override
     public String getMessage() {
-        return "line %d: %s".formatted(line, rule);
+        return "line %d: %s".formatted(line, problem);
     }
 }

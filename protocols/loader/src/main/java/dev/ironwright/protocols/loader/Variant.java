@@ -24,12 +24,12 @@ public record Variant(
     /// Creates a variant that does not select a search.
     public Variant(
             String name,
-            String story,
-            Optional<String> expect,
+            String description,
+            Optional<String> expectedVerdict,
             Map<String, String> settings,
             List<String> goals,
             List<Hunk> hunks) {
-        this(name, story, expect, settings, goals, hunks, false);
+        this(name, description, expectedVerdict, settings, goals, hunks, false);
     }
 
     /// A replacement of source lines. The old lines are matched ignoring indentation.

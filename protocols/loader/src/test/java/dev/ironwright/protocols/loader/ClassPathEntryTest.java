@@ -15,8 +15,8 @@ final class ClassPathEntryTest {
 
     @Test
     void jarStaysReadableAfterReaderIsInterrupted() {
-        var jar = ClassPathEntry.of(ClassPath.placeOf(PCollection.class).orElseThrow());
-        assertTrue(jar.names("META-INF").contains("MANIFEST.MF"));
+        var jar = ClassPathEntry.open(ClassPath.codeLocationOf(PCollection.class).orElseThrow());
+        assertTrue(jar.fileNamesIn("META-INF").contains("MANIFEST.MF"));
         Thread.currentThread().interrupt();
         var before = jar.read("META-INF", "MANIFEST.MF");
         assertTrue(Thread.interrupted());
@@ -28,11 +28,11 @@ final class ClassPathEntryTest {
     void missingFolderListsNoFiles() {
         assertEquals(
                 List.of(),
-                ClassPathEntry.of(ClassPath.placeOf(PCollection.class).orElseThrow())
-                        .names("no/such"));
+                ClassPathEntry.open(ClassPath.codeLocationOf(PCollection.class).orElseThrow())
+                        .fileNamesIn("no/such"));
         assertEquals(
                 List.of(),
-                ClassPathEntry.of(ClassPath.placeOf(Protocol.class).orElseThrow())
-                        .names("no/such"));
+                ClassPathEntry.open(ClassPath.codeLocationOf(Protocol.class).orElseThrow())
+                        .fileNamesIn("no/such"));
     }
 }

@@ -26,18 +26,19 @@ class ClosestNameTest {
                     '',      abc,   3
                     """)
     void distanceIsCaseInsensitiveEditDistance(String one, String other, int distance) {
-        assertEquals(distance, ClosestName.distance(one, other));
-        assertEquals(distance, ClosestName.distance(other, one));
+        assertEquals(distance, ClosestName.editDistance(one, other));
+        assertEquals(distance, ClosestName.editDistance(other, one));
     }
 
     @Test
     void onlySimilarNamesAreSuggested() {
         var names = List.of("die-hard", "lock", "paxos", "two-phase-commit");
-        assertEquals(Optional.of("two-phase-commit"), ClosestName.to("two-face-comit", names));
-        assertEquals(Optional.of("lock"), ClosestName.to("lok", names));
-        assertEquals(Optional.empty(), ClosestName.to("raft", names));
+        assertEquals(
+                Optional.of("two-phase-commit"), ClosestName.findClosest("two-face-comit", names));
+        assertEquals(Optional.of("lock"), ClosestName.findClosest("lok", names));
+        assertEquals(Optional.empty(), ClosestName.findClosest("raft", names));
         assertEquals(
                 "; choose one of [a, b]; did you mean a?",
-                ClosestName.suggestion("a1", List.of("b", "a")));
+                ClosestName.suggestionText("a1", List.of("b", "a")));
     }
 }

@@ -60,7 +60,8 @@ class CompilationTest {
 
     private static List<String> errors(SourceFile... files) {
         var thrown =
-                assertThrows(LoadException.class, () -> Compilation.of(List.of(files), List.of()));
+                assertThrows(
+                        LoadException.class, () -> Compilation.compile(List.of(files), List.of()));
         return thrown.diagnostics().stream()
                 .map(diagnostic -> diagnostic.render().lines().findFirst().orElseThrow())
                 .sorted()
@@ -84,7 +85,7 @@ class CompilationTest {
                     }
                 }
                 """;
-        var compilation = Compilation.of(List.of(new SourceFile("One.java", text)), List.of());
+        var compilation = Compilation.compile(List.of(new SourceFile("One.java", text)), List.of());
         assertTrue(
                 compilation.warnings().stream().anyMatch(w -> w.message().contains("unchecked")),
                 compilation::toString);
@@ -94,7 +95,7 @@ class CompilationTest {
     void modelCompilesAgainstGuavaButNotInternalDependencies() {
         var guava =
                 new SourceFile("One.java", "class One { com.google.common.collect.Range<?> r; }");
-        assertEquals(1, Compilation.of(List.of(guava), List.of()).classes().size());
+        assertEquals(1, Compilation.compile(List.of(guava), List.of()).classFiles().size());
         var parser =
                 new SourceFile("One.java", "class One { com.github.javaparser.JavaParser p; }");
         assertEquals(1, errors(parser).size());
@@ -111,7 +112,7 @@ class CompilationTest {
     @Test
     void classFileRecordsSourceFileName() {
         var file = new SourceFile("models/100% mine.java", "class One {}");
-        var code = Compilation.of(List.of(file), List.of()).classes().get("One");
+        var code = Compilation.compile(List.of(file), List.of()).classFiles().get("One");
         var attribute =
                 ClassFile.of().parse(code).findAttribute(Attributes.sourceFile()).orElseThrow();
         assertEquals("100% mine.java", attribute.sourceFile().stringValue());
@@ -124,7 +125,7 @@ class CompilationTest {
         var user = "class User { int limit() { return Limits.LIMIT + Limits.half(); } }";
         var files =
                 List.of(new SourceFile("Limits.java", limits), new SourceFile("User.java", user));
-        return Compilation.of(files, List.of()).classes();
+        return Compilation.compile(files, List.of()).classFiles();
     }
 
     @Test

@@ -124,7 +124,7 @@ class LoaderTest {
     }
 
     private Path jar(String name, SourceFile source, Map<String, String> texts) throws IOException {
-        return jar(name, Compilation.of(List.of(source), List.of()).classes(), texts);
+        return jar(name, Compilation.compile(List.of(source), List.of()).classFiles(), texts);
     }
 
     private Path jar(String name, Map<String, byte[]> classes, Map<String, String> texts)
@@ -223,7 +223,8 @@ class LoaderTest {
     void classMissingFromJarIsNamedInError() throws IOException {
         var model = ModelText.with("", "record Note(Part part) implements Message {}");
         var part = new SourceFile("Part.java", "package toys;\nrecord Part(int n) {}\n");
-        var classes = new HashMap<>(Compilation.of(List.of(model, part), List.of()).classes());
+        var classes =
+                new HashMap<>(Compilation.compile(List.of(model, part), List.of()).classFiles());
         classes.remove("toys.Part");
         var message = errorMessage(jar("toys.jar", classes, Map.of()).toString());
         assertTrue(message.contains("not found: toys/Part"), message);

@@ -42,7 +42,7 @@ class MistakeScanTest {
     private static List<String> expectedErrors(SourceFile file) {
         var marks = new ArrayList<String>();
         for (int line = 1; line <= file.lines().size(); line++) {
-            var parts = file.line(line).split("// ! ", -1);
+            var parts = file.lineText(line).split("// ! ", -1);
             for (int i = 1; i < parts.length; i++) {
                 marks.add(describe(line, Mistake.Kind.valueOf(parts[i].strip())));
             }

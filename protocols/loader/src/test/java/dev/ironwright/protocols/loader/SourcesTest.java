@@ -125,7 +125,7 @@ class SourcesTest {
                         "a",
                         "b");
         var line = LOADED.sources().place(modelError).site().line();
-        assertTrue(TOY.line(line).contains("int second"), TOY.line(line));
+        assertTrue(TOY.lineText(line).contains("int second"), TOY.lineText(line));
     }
 
     @Test

@@ -125,7 +125,8 @@ class UnnestedRecordsTest {
         var thrown = assertThrows(MistakeException.class, () -> Loader.compile(List.of(model)));
         var mistake = thrown.mistake();
         assertTrue(mistake.what().contains("has the methods of " + kind + " "), mistake.what());
-        assertTrue(model.line(mistake.site().line()).contains("record Lost"), mistake::toString);
+        assertTrue(
+                model.lineText(mistake.site().line()).contains("record Lost"), mistake::toString);
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// with `n / 2`, and replaces `allMatch` with `anyMatch`.
 final class ComparisonMutations {
 
-    private static final Map<BinaryExpr.Operator, BinaryExpr.Operator> OFF_BY_ONE =
+    private static final Map<BinaryExpr.Operator, BinaryExpr.Operator> OFF_BY_ONE_OPERATORS =
             Map.of(
                     BinaryExpr.Operator.LESS, BinaryExpr.Operator.LESS_EQUALS,
                     BinaryExpr.Operator.LESS_EQUALS, BinaryExpr.Operator.LESS,
@@ -25,22 +25,24 @@ final class ComparisonMutations {
                     BinaryExpr.Operator.GREATER_EQUALS, BinaryExpr.Operator.GREATER);
 
     /// The name of a constant, which is compared for being the same and never for being less.
-    private static final Pattern CONSTANT = Pattern.compile("(.*\\.)?[A-Z][A-Z0-9_]*");
+    private static final Pattern CONSTANT_NAME = Pattern.compile("(.*\\.)?[A-Z][A-Z0-9_]*");
 
     private ComparisonMutations() {}
 
-    static Stream<Edit> in(TargetMethod body) {
-        var binaries =
-                body.findAll(BinaryExpr.class).stream().filter(each -> !isInLoopHeader(each));
+    static Stream<MutationEdit> editsFor(TargetMethod targetMethod) {
+        var binaryExpressions =
+                targetMethod.findAll(BinaryExpr.class).stream()
+                        .filter(binaryExpression -> !isInLoopHeader(binaryExpression));
         return Stream.concat(
-                binaries.flatMap(each -> edits(each, body)),
-                body.findAll(MethodCallExpr.class).stream()
+                binaryExpressions.flatMap(
+                        binaryExpression -> mutateBinary(binaryExpression, targetMethod)),
+                targetMethod.findAll(MethodCallExpr.class).stream()
                         .filter(call -> call.getNameAsString().equals("allMatch"))
                         .map(call ->
-                                Edit.replace(
+                                MutationEdit.replace(
                                         Kind.QUORUM,
                                         "replaces allMatch with anyMatch",
-                                        body,
+                                        targetMethod,
                                         call.getName(),
                                         "anyMatch")));
     }
@@ -48,63 +50,67 @@ final class ComparisonMutations {
     /// Returns true if the expression is in the header of a `for` or `while` loop. These are
     /// not mutated, because an extra iteration is not a protocol error.
     private static boolean isInLoopHeader(BinaryExpr comparison) {
-        return outermost(comparison)
+        return outermostExpression(comparison)
                 .getParentNode()
                 .filter(parent -> parent instanceof ForStmt || parent instanceof WhileStmt)
                 .isPresent();
     }
 
     /// Returns the outermost expression that contains the given one.
-    private static Node outermost(Expression expression) {
+    private static Node outermostExpression(Expression expression) {
         return expression
                 .getParentNode()
                 .filter(Expression.class::isInstance)
-                .map(parent -> outermost((Expression) parent))
+                .map(parent -> outermostExpression((Expression) parent))
                 .orElse(expression);
     }
 
-    private static Stream<Edit> edits(BinaryExpr binary, TargetMethod body) {
-        var offByOneOperator = Optional.ofNullable(OFF_BY_ONE.get(binary.getOperator()));
+    private static Stream<MutationEdit> mutateBinary(
+            BinaryExpr binaryExpression, TargetMethod targetMethod) {
+        var offByOneOperator =
+                Optional.ofNullable(OFF_BY_ONE_OPERATORS.get(binaryExpression.getOperator()));
         if (offByOneOperator.isPresent()) {
-            return Stream.of(replaceOperator(binary, offByOneOperator.get(), body));
-        }
-        if (isMajority(binary)) {
-            var halfExpression = body.text().of(binary.getLeft());
             return Stream.of(
-                    Edit.replace(
+                    replaceOperator(binaryExpression, offByOneOperator.get(), targetMethod));
+        }
+        if (isMajority(binaryExpression)) {
+            var halfExpression = targetMethod.sourceOffsets().textOf(binaryExpression.getLeft());
+            return Stream.of(
+                    MutationEdit.replace(
                             Kind.QUORUM,
                             "counts one less than a majority",
-                            body,
-                            binary,
+                            targetMethod,
+                            binaryExpression,
                             halfExpression));
         }
-        return isEqualityGuard(binary, body)
+        return isEqualityGuard(binaryExpression, targetMethod)
                 ? Stream.of(BinaryExpr.Operator.LESS, BinaryExpr.Operator.GREATER)
-                        .map(operator -> replaceOperator(binary, operator, body))
+                        .map(operator -> replaceOperator(binaryExpression, operator, targetMethod))
                 : Stream.of();
     }
 
-    private static Edit replaceOperator(
-            BinaryExpr binary, BinaryExpr.Operator operator, TargetMethod body) {
-        var content = body.text().file().text();
-        int begin = body.text().end(binary.getLeft());
-        int end = body.text().begin(binary.getRight());
-        var oldOperator = binary.getOperator().asString();
-        var operatorText = content.substring(begin, end);
-        return new Edit(
+    private static MutationEdit replaceOperator(
+            BinaryExpr binaryExpression, BinaryExpr.Operator operator, TargetMethod targetMethod) {
+        var fileText = targetMethod.sourceOffsets().file().text();
+        int beginOffset = targetMethod.sourceOffsets().endOffset(binaryExpression.getLeft());
+        int endOffset = targetMethod.sourceOffsets().beginOffset(binaryExpression.getRight());
+        var oldOperator = binaryExpression.getOperator().asString();
+        var operatorText = fileText.substring(beginOffset, endOffset);
+        return new MutationEdit(
                 Kind.QUORUM,
                 "compares with %s instead of %s".formatted(operator.asString(), oldOperator),
-                body,
-                begin,
-                end,
+                targetMethod,
+                beginOffset,
+                endOffset,
                 operatorText.replace(oldOperator, operator.asString()));
     }
 
     /// Returns true for an expression of the form `n / 2 + 1`.
-    private static boolean isMajority(BinaryExpr binary) {
-        return binary.getOperator() == BinaryExpr.Operator.PLUS
-                && binary.getRight().toString().equals("1")
-                && binary.getLeft()
+    private static boolean isMajority(BinaryExpr binaryExpression) {
+        return binaryExpression.getOperator() == BinaryExpr.Operator.PLUS
+                && binaryExpression.getRight().toString().equals("1")
+                && binaryExpression
+                        .getLeft()
                         .toBinaryExpr()
                         .filter(halfExpression ->
                                 halfExpression.getOperator() == BinaryExpr.Operator.DIVIDE)
@@ -114,18 +120,19 @@ final class ComparisonMutations {
 
     /// Returns true if the expression is the `!=` test of a guard such as `if (a != b) return
     /// skip(…)`, and its operands may be numbers. Such a test can be mutated to `<` or `>`.
-    private static boolean isEqualityGuard(BinaryExpr binary, TargetMethod body) {
-        return binary.getOperator() == BinaryExpr.Operator.NOT_EQUALS
-                && Stream.of(binary.getLeft(), binary.getRight())
+    private static boolean isEqualityGuard(BinaryExpr binaryExpression, TargetMethod targetMethod) {
+        return binaryExpression.getOperator() == BinaryExpr.Operator.NOT_EQUALS
+                && Stream.of(binaryExpression.getLeft(), binaryExpression.getRight())
                         .noneMatch(ComparisonMutations::isNonNumeric)
-                && isInGuard(binary, body);
+                && isInGuard(binaryExpression, targetMethod);
     }
 
-    private static boolean isInGuard(BinaryExpr binary, TargetMethod body) {
-        return outermost(binary)
+    private static boolean isInGuard(BinaryExpr binaryExpression, TargetMethod targetMethod) {
+        return outermostExpression(binaryExpression)
                 .getParentNode()
                 .filter(parent ->
-                        parent instanceof IfStmt guard && GuardMutations.isGuard(guard, body))
+                        parent instanceof IfStmt guard
+                                && GuardMutations.isGuard(guard, targetMethod))
                 .isPresent();
     }
 
@@ -133,6 +140,6 @@ final class ComparisonMutations {
         return expression.isNullLiteralExpr()
                 || expression.isBooleanLiteralExpr()
                 || expression.isStringLiteralExpr()
-                || CONSTANT.matcher(expression.toString()).matches();
+                || CONSTANT_NAME.matcher(expression.toString()).matches();
     }
 }

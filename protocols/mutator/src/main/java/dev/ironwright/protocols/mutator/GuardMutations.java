@@ -17,27 +17,31 @@ import java.util.stream.Stream;
 /// this;`, and by removing single operands of `&&` and `||` conditions.
 final class GuardMutations {
 
-    private static final Set<String> NO_CHANGE_METHODS = Set.of("skip", "stay");
+    private static final Set<String> NO_CHANGE_METHOD_NAMES = Set.of("skip", "stay");
 
     private GuardMutations() {}
 
-    static Stream<Edit> in(TargetMethod body) {
-        var guards = body.findAll(IfStmt.class).stream().filter(each -> isGuard(each, body));
-        var ifConditions = body.findAll(IfStmt.class).stream().map(IfStmt::getCondition);
-        var choices = body.findAll(ConditionalExpr.class).stream();
+    static Stream<MutationEdit> editsFor(TargetMethod targetMethod) {
+        var guards =
+                targetMethod.findAll(IfStmt.class).stream()
+                        .filter(ifStatement -> isGuard(ifStatement, targetMethod));
+        var ifConditions = targetMethod.findAll(IfStmt.class).stream().map(IfStmt::getCondition);
+        var conditionals = targetMethod.findAll(ConditionalExpr.class).stream();
         return Stream.of(
-                        guards.map(
-                                guard -> Edit.remove(Kind.GUARD, "drops the guard", body, guard)),
-                        ifConditions.flatMap(condition -> dropEachOperand(condition, body)),
-                        choices.flatMap(choice -> mutateConditional(choice, body)))
+                        guards.map(guard ->
+                                MutationEdit.remove(
+                                        Kind.GUARD, "drops the guard", targetMethod, guard)),
+                        ifConditions.flatMap(condition -> dropEachOperand(condition, targetMethod)),
+                        conditionals.flatMap(
+                                conditional -> mutateConditional(conditional, targetMethod)))
                 .flatMap(edits -> edits);
     }
 
     /// Returns true if the `if` statement only returns early, without changing the state.
-    static boolean isGuard(IfStmt statement, TargetMethod body) {
+    static boolean isGuard(IfStmt statement, TargetMethod targetMethod) {
         return statement.getElseStmt().isEmpty()
                 && returnedValue(statement.getThenStmt())
-                        .filter(value -> leavesStateUnchanged(value, body))
+                        .filter(returnedValue -> leavesStateUnchanged(returnedValue, targetMethod))
                         .isPresent();
     }
 
@@ -45,55 +49,67 @@ final class GuardMutations {
         if (statement.isBlockStmt() && statement.asBlockStmt().getStatements().size() == 1) {
             return returnedValue(statement.asBlockStmt().getStatement(0));
         }
-        return statement.toReturnStmt().flatMap(each -> each.getExpression());
+        return statement.toReturnStmt().flatMap(returnStatement -> returnStatement.getExpression());
     }
 
     /// Returns true if a returned value leaves the state unchanged: `skip(…)`, `stay()`, or
     /// the method's own input.
-    private static boolean leavesStateUnchanged(Expression value, TargetMethod body) {
-        if (body.isUnchanged(value)) {
+    private static boolean leavesStateUnchanged(
+            Expression returnedValue, TargetMethod targetMethod) {
+        if (targetMethod.isUnchangedInput(returnedValue)) {
             return true;
         }
-        if (!value.isMethodCallExpr()) {
+        if (!returnedValue.isMethodCallExpr()) {
             return false;
         }
-        var call = value.asMethodCallExpr();
-        return NO_CHANGE_METHODS.contains(call.getNameAsString())
+        var call = returnedValue.asMethodCallExpr();
+        return NO_CHANGE_METHOD_NAMES.contains(call.getNameAsString())
                 || call.getNameAsString().equals("to")
-                        && call.getArguments().stream().allMatch(body::isUnchanged);
+                        && call.getArguments().stream().allMatch(targetMethod::isUnchangedInput);
     }
 
-    private static Stream<Edit> mutateConditional(ConditionalExpr choice, TargetMethod body) {
-        if (leavesStateUnchanged(choice.getThenExpr(), body)) {
-            return Stream.of(keepBranch(choice, choice.getElseExpr(), body));
+    private static Stream<MutationEdit> mutateConditional(
+            ConditionalExpr conditional, TargetMethod targetMethod) {
+        if (leavesStateUnchanged(conditional.getThenExpr(), targetMethod)) {
+            return Stream.of(keepBranch(conditional, conditional.getElseExpr(), targetMethod));
         }
-        if (leavesStateUnchanged(choice.getElseExpr(), body)) {
-            return Stream.of(keepBranch(choice, choice.getThenExpr(), body));
+        if (leavesStateUnchanged(conditional.getElseExpr(), targetMethod)) {
+            return Stream.of(keepBranch(conditional, conditional.getThenExpr(), targetMethod));
         }
         return Stream.of();
     }
 
-    private static Edit keepBranch(
-            ConditionalExpr choice, Expression keptBranch, TargetMethod body) {
-        var text = body.text().of(keptBranch);
-        return Edit.replace(Kind.GUARD, "drops the guard", body, choice, text);
+    private static MutationEdit keepBranch(
+            ConditionalExpr conditional, Expression keptBranch, TargetMethod targetMethod) {
+        var replacementText = targetMethod.sourceOffsets().textOf(keptBranch);
+        return MutationEdit.replace(
+                Kind.GUARD, "drops the guard", targetMethod, conditional, replacementText);
     }
 
     /// Returns the mutations that each remove one operand from an `&&` or `||` condition.
-    private static Stream<Edit> dropEachOperand(Expression condition, TargetMethod body) {
+    private static Stream<MutationEdit> dropEachOperand(
+            Expression condition, TargetMethod targetMethod) {
         if (!condition.isBinaryExpr() || !isAndOr(condition.asBinaryExpr().getOperator())) {
             return Stream.of();
         }
         var operator = condition.asBinaryExpr().getOperator();
-        var operands = operands(condition, operator);
+        var operands = flattenOperands(condition, operator);
         return IntStream.range(0, operands.size())
                 .mapToObj(i -> {
                     var keptOperands = new ArrayList<>(operands);
                     keptOperands.remove(i);
-                    var operandTexts = keptOperands.stream().map(body.text()::of).toList();
-                    var text = String.join(" " + operator.asString() + " ", operandTexts);
-                    return Edit.replace(
-                            Kind.GUARD, "drops a part of the condition", body, condition, text);
+                    var operandTexts =
+                            keptOperands.stream()
+                                    .map(targetMethod.sourceOffsets()::textOf)
+                                    .toList();
+                    var replacementText =
+                            String.join(" " + operator.asString() + " ", operandTexts);
+                    return MutationEdit.replace(
+                            Kind.GUARD,
+                            "drops a part of the condition",
+                            targetMethod,
+                            condition,
+                            replacementText);
                 });
     }
 
@@ -101,12 +117,13 @@ final class GuardMutations {
         return operator == BinaryExpr.Operator.OR || operator == BinaryExpr.Operator.AND;
     }
 
-    private static List<Expression> operands(Expression expression, BinaryExpr.Operator operator) {
+    private static List<Expression> flattenOperands(
+            Expression expression, BinaryExpr.Operator operator) {
         if (expression.isBinaryExpr() && expression.asBinaryExpr().getOperator() == operator) {
-            var binary = expression.asBinaryExpr();
+            var binaryExpression = expression.asBinaryExpr();
             return Stream.concat(
-                            operands(binary.getLeft(), operator).stream(),
-                            operands(binary.getRight(), operator).stream())
+                            flattenOperands(binaryExpression.getLeft(), operator).stream(),
+                            flattenOperands(binaryExpression.getRight(), operator).stream())
                     .toList();
         }
         return List.of(expression);

@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 /// Calls are resolved by name and argument count, which over-approximates. Claims, ghost
 /// variables and specifications are excluded, because mutants are checked against them.
 ///
-/// @param bodies the methods, in source order
-/// @param records the model's records, by simple name
-record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> records) {
+/// @param targetMethods the methods, in source order
+/// @param recordsByName the model's records, by simple name
+record ModelCode(List<TargetMethod> targetMethods, Map<String, RecordDeclaration> recordsByName) {
 
     private static final Set<String> PROPERTY_INTERFACES =
             Set.of(
@@ -53,43 +53,52 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
         var declaredMethods = new ArrayList<TargetMethod>();
         var records = new ArrayList<RecordDeclaration>();
         for (var file : loadedModel.sources().files()) {
-            var unit = parse(file);
-            var text = SourceOffsets.of(file);
-            for (var type : types(unit).filter(type -> !isPropertyCode(type)).toList()) {
+            var compilationUnit = parse(file);
+            var offsets = SourceOffsets.of(file);
+            for (var type :
+                    typeDeclarations(compilationUnit)
+                            .filter(type -> !isPropertyCode(type))
+                            .toList()) {
                 type.getMethods()
                         .forEach(method ->
-                                declaredMethods.add(new TargetMethod(text, type, method)));
+                                declaredMethods.add(new TargetMethod(offsets, type, method)));
             }
-            records.addAll(unit.findAll(RecordDeclaration.class));
+            records.addAll(compilationUnit.findAll(RecordDeclaration.class));
         }
-        var actions =
+        var actionClassNames =
                 loadedModel.model().actions().stream()
                         .map(action -> action.record().getName())
                         .collect(Collectors.toSet());
         return new ModelCode(
-                reachableMethods(declaredMethods, body -> actions.contains(nameOf(body.type()))),
+                reachableMethods(
+                        declaredMethods,
+                        targetMethod ->
+                                actionClassNames.contains(
+                                        binaryNameOf(targetMethod.declaringType()))),
                 records.stream()
                         .collect(
                                 Collectors.toMap(
                                         RecordDeclaration::getNameAsString,
                                         record -> record,
-                                        (one, _) -> one)));
+                                        (firstRecord, _) -> firstRecord)));
     }
 
     private static CompilationUnit parse(SourceFile file) {
-        var level = new ParserConfiguration().setLanguageLevel(LanguageLevel.JAVA_25);
-        var result = new JavaParser(level).parse(file.text());
-        if (!result.isSuccessful()) {
+        var parserConfiguration = new ParserConfiguration().setLanguageLevel(LanguageLevel.JAVA_25);
+        var parseResult = new JavaParser(parserConfiguration).parse(file.text());
+        if (!parseResult.isSuccessful()) {
             throw new MutationException(
                     ("the mutation tool cannot parse %s: %s; rewrite that construct in"
                                     + " simpler syntax")
-                            .formatted(file.name(), result.getProblems().getFirst().getMessage()));
+                            .formatted(
+                                    file.name(),
+                                    parseResult.getProblems().getFirst().getMessage()));
         }
-        return result.getResult().orElseThrow();
+        return parseResult.getResult().orElseThrow();
     }
 
-    private static Stream<TypeDeclaration<?>> types(CompilationUnit unit) {
-        return unit.stream()
+    private static Stream<TypeDeclaration<?>> typeDeclarations(CompilationUnit compilationUnit) {
+        return compilationUnit.stream()
                 .filter(TypeDeclaration.class::isInstance)
                 .map(node -> (TypeDeclaration<?>) node);
     }
@@ -97,21 +106,24 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
     /// Returns true if the node is, or is nested in, a claim, a ghost variable or a
     /// specification.
     private static boolean isPropertyCode(Node node) {
-        var isProperty =
+        var implementsProperty =
                 node instanceof NodeWithImplements<?> type
                         && type.getImplementedTypes().stream()
-                                .anyMatch(each ->
-                                        PROPERTY_INTERFACES.contains(each.getNameAsString()));
-        return isProperty || node.getParentNode().filter(ModelCode::isPropertyCode).isPresent();
+                                .anyMatch(implementedType ->
+                                        PROPERTY_INTERFACES.contains(
+                                                implementedType.getNameAsString()));
+        return implementsProperty
+                || node.getParentNode().filter(ModelCode::isPropertyCode).isPresent();
     }
 
     /// Returns the binary name of a type, as `Class.getName` does.
-    private static String nameOf(TypeDeclaration<?> type) {
+    private static String binaryNameOf(TypeDeclaration<?> type) {
         var name = type.getNameAsString();
         return switch (type.getParentNode().orElse(null)) {
-            case TypeDeclaration<?> parent -> nameOf(parent) + "$" + name;
-            case CompilationUnit unit ->
-                    unit.getPackageDeclaration()
+            case TypeDeclaration<?> parent -> binaryNameOf(parent) + "$" + name;
+            case CompilationUnit compilationUnit ->
+                    compilationUnit
+                                    .getPackageDeclaration()
                                     .map(NodeWithName::getNameAsString)
                                     .map(parent -> parent + ".")
                                     .orElse("")
@@ -123,54 +135,58 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
     private static List<TargetMethod> reachableMethods(
             List<TargetMethod> declaredMethods, Predicate<TargetMethod> isRoot) {
         Set<Node> reachedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
-        var pending = new ArrayDeque<>(declaredMethods.stream().filter(isRoot).toList());
-        while (!pending.isEmpty()) {
-            var body = pending.remove();
-            if (reachedNodes.add(body.method())) {
-                callees(body, declaredMethods).forEach(pending::add);
+        var pendingMethods = new ArrayDeque<>(declaredMethods.stream().filter(isRoot).toList());
+        while (!pendingMethods.isEmpty()) {
+            var targetMethod = pendingMethods.remove();
+            if (reachedNodes.add(targetMethod.method())) {
+                callees(targetMethod, declaredMethods).forEach(pendingMethods::add);
             }
         }
         return declaredMethods.stream()
-                .filter(body -> reachedNodes.contains(body.method()))
+                .filter(targetMethod -> reachedNodes.contains(targetMethod.method()))
                 .toList();
     }
 
     private static Stream<TargetMethod> callees(
-            TargetMethod body, List<TargetMethod> declaredMethods) {
-        var calls = body.findAll(MethodCallExpr.class).stream();
-        var references = body.findAll(MethodReferenceExpr.class).stream();
+            TargetMethod targetMethod, List<TargetMethod> declaredMethods) {
+        var calls = targetMethod.findAll(MethodCallExpr.class).stream();
+        var references = targetMethod.findAll(MethodReferenceExpr.class).stream();
         return Stream.concat(
-                calls.flatMap(call -> targets(call, declaredMethods)),
+                calls.flatMap(call -> possibleCallees(call, declaredMethods)),
                 references.flatMap(reference ->
                         declaredMethods.stream()
-                                .filter(each -> isNamed(each, reference.getIdentifier()))));
+                                .filter(candidate ->
+                                        isNamed(candidate, reference.getIdentifier()))));
     }
 
     /// The methods that a call may mean.
-    Stream<TargetMethod> targets(MethodCallExpr call) {
-        return targets(call, bodies);
+    Stream<TargetMethod> possibleCallees(MethodCallExpr call) {
+        return possibleCallees(call, targetMethods);
     }
 
-    private static Stream<TargetMethod> targets(
+    private static Stream<TargetMethod> possibleCallees(
             MethodCallExpr call, List<TargetMethod> declaredMethods) {
         return declaredMethods.stream()
-                .filter(each -> isNamed(each, call.getNameAsString()))
-                .filter(each -> accepts(each, call.getArguments().size()));
+                .filter(candidate -> isNamed(candidate, call.getNameAsString()))
+                .filter(candidate -> acceptsArgumentCount(candidate, call.getArguments().size()));
     }
 
-    private static boolean isNamed(TargetMethod body, String name) {
-        return body.method().getNameAsString().equals(name)
-                && !body.method().getNameAsString().equals("setup");
+    private static boolean isNamed(TargetMethod targetMethod, String name) {
+        return targetMethod.method().getNameAsString().equals(name)
+                && !targetMethod.method().getNameAsString().equals("setup");
     }
 
-    private static boolean accepts(TargetMethod body, int arguments) {
-        var parameters = body.method().getParameters();
-        return parameters.size() == arguments
-                || parameters.getLast().filter(last -> last.isVarArgs()).isPresent();
+    private static boolean acceptsArgumentCount(TargetMethod targetMethod, int argumentCount) {
+        var parameters = targetMethod.method().getParameters();
+        return parameters.size() == argumentCount
+                || parameters
+                        .getLast()
+                        .filter(lastParameter -> lastParameter.isVarArgs())
+                        .isPresent();
     }
 
     /// Returns the model's record with this simple name.
-    Optional<RecordDeclaration> record(String name) {
-        return Optional.ofNullable(records.get(name));
+    Optional<RecordDeclaration> recordNamed(String name) {
+        return Optional.ofNullable(recordsByName.get(name));
     }
 }

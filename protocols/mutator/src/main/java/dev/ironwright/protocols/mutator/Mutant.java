@@ -36,28 +36,30 @@ public record Mutant(
         sources = List.copyOf(sources);
     }
 
-    static Mutant of(int id, Edit edit, List<SourceFile> files) {
-        var mutatedFiles = new ArrayList<>(files);
-        mutatedFiles.set(files.indexOf(edit.body().text().file()), edit.editedFile());
+    static Mutant of(int id, MutationEdit edit, List<SourceFile> originalFiles) {
+        var mutatedFiles = new ArrayList<>(originalFiles);
+        mutatedFiles.set(
+                originalFiles.indexOf(edit.targetMethod().sourceOffsets().file()),
+                edit.editedFile());
         return new Mutant(
                 id,
                 edit.kind(),
-                edit.body().name(),
-                edit.what(),
-                new Place(edit.body().text().file().name(), edit.line()),
-                diff(edit.oldLines(), edit.newLines()),
+                edit.targetMethod().qualifiedName(),
+                edit.description(),
+                new Place(edit.targetMethod().sourceOffsets().file().name(), edit.lineNumber()),
+                formatDiff(edit.oldLines(), edit.newLines()),
                 mutatedFiles);
     }
 
     /// Returns the change as a hunk of a `.variant` file.
     ///
-    /// @param files the sources of the original model
-    public List<String> hunk(List<SourceFile> files) {
-        return new Hunk(files, this).lines();
+    /// @param originalFiles the sources of the original model
+    public List<String> hunk(List<SourceFile> originalFiles) {
+        return new HunkFormatter(originalFiles, this).diffLines();
     }
 
     /// Formats the old and new lines as a diff, without their common indentation.
-    static List<String> diff(List<String> oldLines, List<String> newLines) {
+    static List<String> formatDiff(List<String> oldLines, List<String> newLines) {
         var allLines = new ArrayList<>(oldLines);
         allLines.addAll(newLines);
         int commonIndent =
@@ -72,7 +74,7 @@ public record Mutant(
         return diff.stream().map(String::stripTrailing).toList();
     }
 
-    private static String dropIndent(String line, int column) {
-        return line.substring(Math.min(column, line.length()));
+    private static String dropIndent(String line, int indentWidth) {
+        return line.substring(Math.min(indentWidth, line.length()));
     }
 }

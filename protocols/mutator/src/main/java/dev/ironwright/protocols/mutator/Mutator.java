@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /// execute.
 public final class Mutator {
 
-    private static final Comparator<Edit> ORDER =
-            Comparator.<Edit>comparingInt(Edit::begin)
-                    .thenComparingInt(Edit::end)
-                    .thenComparing(Edit::replacement);
+    private static final Comparator<MutationEdit> SOURCE_ORDER =
+            Comparator.<MutationEdit>comparingInt(MutationEdit::beginOffset)
+                    .thenComparingInt(MutationEdit::endOffset)
+                    .thenComparing(MutationEdit::replacement);
 
     private Mutator() {}
 
@@ -31,7 +31,7 @@ public final class Mutator {
                                     .formatted(loadedModel.name())
                             + " file, or a jar that contains the source");
         }
-        var edits = edits(ModelCode.of(loadedModel));
+        var edits = collectEdits(ModelCode.of(loadedModel));
         return IntStream.range(0, edits.size())
                 .mapToObj(i -> Mutant.of(i + 1, edits.get(i), files))
                 .toList();
@@ -39,27 +39,27 @@ public final class Mutator {
 
     /// Returns the edits of all mutation rules, by file and in source order, without
     /// duplicates.
-    private static List<Edit> edits(ModelCode code) {
-        var updates = new UpdateMutations(code);
+    private static List<MutationEdit> collectEdits(ModelCode modelCode) {
+        var updateMutations = new UpdateMutations(modelCode);
         var allEdits =
-                code.bodies().stream()
-                        .flatMap(body ->
+                modelCode.targetMethods().stream()
+                        .flatMap(targetMethod ->
                                 Stream.of(
-                                                GuardMutations.in(body),
-                                                ComparisonMutations.in(body),
-                                                updates.in(body),
-                                                SendMutations.in(body))
+                                                GuardMutations.editsFor(targetMethod),
+                                                ComparisonMutations.editsFor(targetMethod),
+                                                updateMutations.editsFor(targetMethod),
+                                                SendMutations.editsFor(targetMethod))
                                         .flatMap(edits -> edits))
                         .toList();
         return allEdits.stream()
-                .map(edit -> edit.body().text().file())
+                .map(edit -> edit.targetMethod().sourceOffsets().file())
                 .distinct()
                 .flatMap(file -> {
-                    var inFile = new TreeSet<>(ORDER);
+                    var editsInFile = new TreeSet<>(SOURCE_ORDER);
                     allEdits.stream()
-                            .filter(e -> e.body().text().file().equals(file))
-                            .forEach(inFile::add);
-                    return inFile.stream();
+                            .filter(edit -> edit.targetMethod().sourceOffsets().file().equals(file))
+                            .forEach(editsInFile::add);
+                    return editsInFile.stream();
                 })
                 .toList();
     }

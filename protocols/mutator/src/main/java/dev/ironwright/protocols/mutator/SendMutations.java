@@ -10,45 +10,54 @@ import java.util.stream.Stream;
 final class SendMutations {
 
     /// The argument count of each method that sends messages.
-    private static final Map<String, Integer> ARGUMENT_COUNTS =
+    private static final Map<String, Integer> SEND_ARGUMENT_COUNTS =
             Map.of("send", 2, "broadcast", 2, "sendAll", 1);
 
     private SendMutations() {}
 
-    static Stream<Edit> in(TargetMethod body) {
-        return body.findAll(MethodCallExpr.class).stream()
+    static Stream<MutationEdit> editsFor(TargetMethod targetMethod) {
+        return targetMethod.findAll(MethodCallExpr.class).stream()
                 .filter(SendMutations::isSendCall)
-                .flatMap(call -> Stream.of(omitCall(call, body), repeatCall(call, body)));
+                .flatMap(call ->
+                        Stream.of(omitCall(call, targetMethod), repeatCall(call, targetMethod)));
     }
 
     private static boolean isSendCall(MethodCallExpr call) {
-        return ARGUMENT_COUNTS.getOrDefault(call.getNameAsString(), -1)
+        return SEND_ARGUMENT_COUNTS.getOrDefault(call.getNameAsString(), -1)
                         == call.getArguments().size()
                 && call.getScope().isPresent();
     }
 
-    private static Edit omitCall(MethodCallExpr call, TargetMethod body) {
-        return new Edit(
+    private static MutationEdit omitCall(MethodCallExpr call, TargetMethod targetMethod) {
+        return new MutationEdit(
                 Kind.SEND,
                 "does not send the message",
-                body,
-                endOfScope(call, body),
-                end(call, body),
+                targetMethod,
+                receiverEndOffset(call, targetMethod),
+                callEndOffset(call, targetMethod),
                 "");
     }
 
-    private static Edit repeatCall(MethodCallExpr call, TargetMethod body) {
-        var content = body.text().file().text();
-        int end = end(call, body);
-        var sending = content.substring(endOfScope(call, body), end);
-        return new Edit(Kind.SEND, "sends the message twice", body, end, end, sending);
+    private static MutationEdit repeatCall(MethodCallExpr call, TargetMethod targetMethod) {
+        var fileText = targetMethod.sourceOffsets().file().text();
+        int callEndOffset = callEndOffset(call, targetMethod);
+        var sendCallText = fileText.substring(receiverEndOffset(call, targetMethod), callEndOffset);
+        return new MutationEdit(
+                Kind.SEND,
+                "sends the message twice",
+                targetMethod,
+                callEndOffset,
+                callEndOffset,
+                sendCallText);
     }
 
-    private static int endOfScope(MethodCallExpr call, TargetMethod body) {
-        return body.text().end(call.getScope().map(Expression.class::cast).orElseThrow());
+    private static int receiverEndOffset(MethodCallExpr call, TargetMethod targetMethod) {
+        return targetMethod
+                .sourceOffsets()
+                .endOffset(call.getScope().map(Expression.class::cast).orElseThrow());
     }
 
-    private static int end(MethodCallExpr call, TargetMethod body) {
-        return body.text().end(call);
+    private static int callEndOffset(MethodCallExpr call, TargetMethod targetMethod) {
+        return targetMethod.sourceOffsets().endOffset(call);
     }
 }

@@ -14,31 +14,33 @@ import java.util.List;
 record SourceOffsets(SourceFile file, List<Integer> lineStarts) {
 
     static SourceOffsets of(SourceFile file) {
-        var starts = new ArrayList<Integer>();
-        starts.add(0);
+        var lineStarts = new ArrayList<Integer>();
+        lineStarts.add(0);
         var text = file.text();
-        for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
-            starts.add(end + 1);
+        for (int newlineIndex = text.indexOf('\n');
+                newlineIndex >= 0;
+                newlineIndex = text.indexOf('\n', newlineIndex + 1)) {
+            lineStarts.add(newlineIndex + 1);
         }
-        return new SourceOffsets(file, List.copyOf(starts));
+        return new SourceOffsets(file, List.copyOf(lineStarts));
     }
 
     /// Where the node begins.
-    int begin(Node node) {
-        return offset(node.getBegin().orElseThrow());
+    int beginOffset(Node node) {
+        return offsetOf(node.getBegin().orElseThrow());
     }
 
     /// The offset after the node's last character.
-    int end(Node node) {
-        return offset(node.getEnd().orElseThrow()) + 1;
+    int endOffset(Node node) {
+        return offsetOf(node.getEnd().orElseThrow()) + 1;
     }
 
     /// The node as it was written.
-    String of(Node node) {
-        return file.text().substring(begin(node), end(node));
+    String textOf(Node node) {
+        return file.text().substring(beginOffset(node), endOffset(node));
     }
 
-    private int offset(Position position) {
+    private int offsetOf(Position position) {
         return lineStarts.get(position.line - 1) + position.column - 1;
     }
 }

@@ -13,109 +13,129 @@ import java.util.stream.Stream;
 /// modified record is removed, or a write to the shared variables is removed.
 final class UpdateMutations {
 
-    private final ModelCode code;
+    private final ModelCode modelCode;
 
-    UpdateMutations(ModelCode code) {
-        this.code = code;
+    UpdateMutations(ModelCode modelCode) {
+        this.modelCode = modelCode;
     }
 
-    Stream<Edit> in(TargetMethod body) {
-        return Stream.of(fieldEdits(body), callEdits(body), writeEdits(body))
+    Stream<MutationEdit> editsFor(TargetMethod targetMethod) {
+        return Stream.of(
+                        fieldUpdateEdits(targetMethod),
+                        omittedCallEdits(targetMethod),
+                        sharedWriteEdits(targetMethod))
                 .flatMap(edits -> edits);
     }
 
-    private Stream<Edit> fieldEdits(TargetMethod body) {
-        return body.findAll(ObjectCreationExpr.class).stream()
-                .flatMap(creation -> fieldEdits(creation, body));
+    private Stream<MutationEdit> fieldUpdateEdits(TargetMethod targetMethod) {
+        return targetMethod.findAll(ObjectCreationExpr.class).stream()
+                .flatMap(creation -> fieldUpdateEdits(creation, targetMethod));
     }
 
-    private Stream<Edit> fieldEdits(ObjectCreationExpr creation, TargetMethod body) {
-        var record = code.record(creation.getType().getNameAsString());
-        var oldValue = record.flatMap(body::oldValueOf);
-        if (oldValue.isEmpty()
+    private Stream<MutationEdit> fieldUpdateEdits(
+            ObjectCreationExpr creation, TargetMethod targetMethod) {
+        var record = modelCode.recordNamed(creation.getType().getNameAsString());
+        var inputExpression = record.flatMap(targetMethod::inputExpressionOf);
+        if (inputExpression.isEmpty()
                 || record.get().getParameters().size() != creation.getArguments().size()) {
             return Stream.of();
         }
         return IntStream.range(0, creation.getArguments().size())
                 .boxed()
                 .flatMap(i -> {
-                    var name = record.get().getParameter(i).getNameAsString();
-                    return keepOldValue(name, creation.getArgument(i), oldValue.get(), body)
+                    var componentName = record.get().getParameter(i).getNameAsString();
+                    return keepOldValue(
+                            componentName,
+                            creation.getArgument(i),
+                            inputExpression.get(),
+                            targetMethod)
                             .stream();
                 });
     }
 
-    private static Optional<Edit> keepOldValue(
-            String component, Expression argument, String oldValue, TargetMethod body) {
+    private static Optional<MutationEdit> keepOldValue(
+            String componentName,
+            Expression argument,
+            String inputExpression,
+            TargetMethod targetMethod) {
         var needsQualifier =
-                !oldValue.equals("this") || body.method().getParameterByName(component).isPresent();
-        var oldValueForms =
+                !inputExpression.equals("this")
+                        || targetMethod.method().getParameterByName(componentName).isPresent();
+        var unchangedValueTexts =
                 Stream.concat(
-                                Stream.of(oldValue + "."),
+                                Stream.of(inputExpression + "."),
                                 needsQualifier ? Stream.of() : Stream.of(""))
                         .flatMap(qualifier ->
-                                Stream.of(qualifier + component, qualifier + component + "()"));
-        return oldValueForms.anyMatch(argument.toString()::equals)
+                                Stream.of(
+                                        qualifier + componentName,
+                                        qualifier + componentName + "()"));
+        return unchangedValueTexts.anyMatch(argument.toString()::equals)
                 ? Optional.empty()
                 : Optional.of(
-                        Edit.replace(
+                        MutationEdit.replace(
                                 Kind.UPDATE,
-                                "does not update `" + component + "`",
-                                body,
+                                "does not update `" + componentName + "`",
+                                targetMethod,
                                 argument,
-                                "%s.%s()".formatted(oldValue, component)));
+                                "%s.%s()".formatted(inputExpression, componentName)));
     }
 
-    private Stream<Edit> callEdits(TargetMethod body) {
-        return body.findAll(MethodCallExpr.class).stream()
+    private Stream<MutationEdit> omittedCallEdits(TargetMethod targetMethod) {
+        return targetMethod.findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getScope().isPresent())
                 .filter(this::returnsItsOwnRecord)
                 .filter(call -> !duplicatesFieldMutant(call))
                 .map(call -> {
-                    var scope = body.text().of(call.getScope().orElseThrow());
+                    var receiverText =
+                            targetMethod.sourceOffsets().textOf(call.getScope().orElseThrow());
                     var description = "omits the call to `" + call.getNameAsString() + "`";
-                    return Edit.replace(Kind.UPDATE, description, body, call, scope);
+                    return MutationEdit.replace(
+                            Kind.UPDATE, description, targetMethod, call, receiverText);
                 });
     }
 
     private boolean returnsItsOwnRecord(MethodCallExpr call) {
-        var targets = code.targets(call).toList();
-        return !targets.isEmpty()
-                && targets.stream().allMatch(UpdateMutations::returnsItsOwnRecord);
+        var callees = modelCode.possibleCallees(call).toList();
+        return !callees.isEmpty()
+                && callees.stream().allMatch(UpdateMutations::returnsItsOwnRecord);
     }
 
-    private static boolean returnsItsOwnRecord(TargetMethod body) {
-        return body.type() instanceof RecordDeclaration record
-                && !body.method().isStatic()
-                && body.method().getType().asString().equals(record.getNameAsString());
+    private static boolean returnsItsOwnRecord(TargetMethod targetMethod) {
+        return targetMethod.declaringType() instanceof RecordDeclaration record
+                && !targetMethod.method().isStatic()
+                && targetMethod.method().getType().asString().equals(record.getNameAsString());
     }
 
     /// Returns true if the called method updates exactly one field and has no other caller.
     /// Removing the call would then be equivalent to another mutant, which removes that
     /// update.
     private boolean duplicatesFieldMutant(MethodCallExpr call) {
-        var name = call.getNameAsString();
-        var calls =
-                code.bodies().stream()
-                        .flatMap(body -> body.findAll(MethodCallExpr.class).stream())
-                        .filter(each -> each.getNameAsString().equals(name))
+        var methodName = call.getNameAsString();
+        var callCount =
+                modelCode.targetMethods().stream()
+                        .flatMap(
+                                targetMethod -> targetMethod.findAll(MethodCallExpr.class).stream())
+                        .filter(otherCall -> otherCall.getNameAsString().equals(methodName))
                         .count();
-        var updates = code.targets(call).flatMap(this::fieldEdits).count();
-        return calls == 1 && updates == 1;
+        var fieldUpdateCount =
+                modelCode.possibleCallees(call).flatMap(this::fieldUpdateEdits).count();
+        return callCount == 1 && fieldUpdateCount == 1;
     }
 
-    private static Stream<Edit> writeEdits(TargetMethod body) {
-        return body.findAll(MethodCallExpr.class).stream()
+    private static Stream<MutationEdit> sharedWriteEdits(TargetMethod targetMethod) {
+        return targetMethod.findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getNameAsString().equals("write"))
                 .filter(call -> call.getArguments().size() == 1)
                 .filter(call -> call.getScope().isPresent())
                 .map(call ->
-                        new Edit(
+                        new MutationEdit(
                                 Kind.UPDATE,
                                 "does not write the shared variables",
-                                body,
-                                body.text().end(call.getScope().orElseThrow()),
-                                body.text().end(call),
+                                targetMethod,
+                                targetMethod
+                                        .sourceOffsets()
+                                        .endOffset(call.getScope().orElseThrow()),
+                                targetMethod.sourceOffsets().endOffset(call),
                                 ""));
     }
 }

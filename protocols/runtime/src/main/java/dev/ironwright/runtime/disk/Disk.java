@@ -13,26 +13,26 @@ public interface Disk extends Closeable {
     List<String> names() throws IOException;
 
     /// Reads an entire file.
-    byte[] read(String name) throws IOException;
+    byte[] read(String fileName) throws IOException;
 
     /// Creates an empty file, replacing any file with the same name.
-    Output create(String name) throws IOException;
+    Output create(String fileName) throws IOException;
 
     /// Creates a file or replaces its contents by as many bytes, without syncing.
-    default void overwrite(String name, ByteBuffer bytes) throws IOException {
-        try (var file = create(name)) {
+    default void overwrite(String fileName, ByteBuffer bytes) throws IOException {
+        try (var file = create(fileName)) {
             file.write(bytes);
         }
     }
 
     /// Truncates a file and syncs it.
-    void cut(String name, long length) throws IOException;
+    void cut(String fileName, long newLength) throws IOException;
 
     /// Renames a file, replacing the target. The change is durable after [#forceNames].
-    void rename(String from, String to) throws IOException;
+    void rename(String oldName, String newName) throws IOException;
 
     /// Deletes a file. The change is durable after [#forceNames].
-    void delete(String name) throws IOException;
+    void delete(String fileName) throws IOException;
 
     /// Syncs the directory, making creations, renames and deletions durable.
     void forceNames() throws IOException;
@@ -48,7 +48,7 @@ public interface Disk extends Closeable {
 
         /// Preallocates space, because fsync is faster when the file size is unchanged. Closing
         /// the file removes the unused space; a crash may leave it as trailing zeros.
-        void reserve(int bytes) throws IOException;
+        void reserve(int byteCount) throws IOException;
 
         /// Blocks until all written bytes are durable (fsync).
         void force() throws IOException;

@@ -26,46 +26,46 @@ public final class DiskJournal implements Journal {
     /// snapshot's size, up to 64 MiB to bound recovery time.
     public static final long SNAPSHOT_BYTES = 16L << 20;
 
-    private static final long MAX_SNAPSHOT_THRESHOLD = 64L << 20;
+    private static final long MAX_SNAPSHOT_THRESHOLD_BYTES = 64L << 20;
 
     /// The preallocation increment, in bytes.
     private static final int PREALLOCATION_BYTES = 1 << 20;
 
     /// The size of the largest write buffer that is reused.
-    private static final int MAX_REUSED_BUFFER = 1 << 20;
+    private static final int MAX_REUSED_BUFFER_BYTES = 1 << 20;
 
     /// The operator creates this file to disable the compatibility checks for one start.
     private static final String FORCE_RECOVERY_FILE = "force-recovery";
 
     private final Disk disk;
     private final Map<String, String> expectedProperties;
-    private final Identity identity;
-    private final long snapshotBytes;
+    private final DirectoryIdentity identity;
+    private final long snapshotThresholdBytes;
     private final Executor backgroundExecutor;
-    private ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
-    private Disk.@Nullable Output file;
-    private long nextFrame = 1;
-    private long bytes;
+    private ByteBuffer writeBuffer = ByteBuffer.allocateDirect(1 << 16);
+    private Disk.@Nullable Output journalOutput;
+    private long nextFrameNumber = 1;
+    private long journalBytes;
 
     /// The unused preallocated bytes.
-    private int preallocated;
+    private int preallocatedBytes;
 
     /// The size of the last snapshot. Written by the snapshot thread.
-    private long stateBytes;
+    private long lastSnapshotBytes;
 
     private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
-    private CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> snapshotWrite = CompletableFuture.completedFuture(null);
 
     private DiskJournal(
             Disk disk,
-            Identity identity,
+            DirectoryIdentity identity,
             Map<String, String> expectedProperties,
-            long snapshotBytes,
+            long snapshotThresholdBytes,
             Executor backgroundExecutor) {
         this.expectedProperties = expectedProperties;
         this.disk = disk;
         this.identity = identity;
-        this.snapshotBytes = snapshotBytes;
+        this.snapshotThresholdBytes = snapshotThresholdBytes;
         this.backgroundExecutor = backgroundExecutor;
     }
 
@@ -94,21 +94,23 @@ public final class DiskJournal implements Journal {
     ///
     /// @param properties the expected identity of the directory
     /// @param random generates the incarnation of a new directory
-    /// @param snapshotBytes the minimum journal size that triggers a snapshot
+    /// @param snapshotThresholdBytes the minimum journal size that triggers a snapshot
     /// @param backgroundExecutor runs journal and snapshot writes, possibly concurrently
     /// @throws IOException if the directory belongs to another host or is inaccessible
     public static DiskJournal open(
             Disk disk,
             Map<String, String> properties,
             RandomGenerator random,
-            long snapshotBytes,
+            long snapshotThresholdBytes,
             Executor backgroundExecutor)
             throws IOException {
         var identity =
-                disk.names().contains(Identity.FILE)
-                        ? Identity.read(disk, properties)
-                        : initialize(disk, new Identity(random.nextLong() | 1, properties));
-        return new DiskJournal(disk, identity, properties, snapshotBytes, backgroundExecutor);
+                disk.names().contains(DirectoryIdentity.FILE_NAME)
+                        ? DirectoryIdentity.read(disk, properties)
+                        : initializeDirectory(
+                                disk, new DirectoryIdentity(random.nextLong() | 1, properties));
+        return new DiskJournal(
+                disk, identity, properties, snapshotThresholdBytes, backgroundExecutor);
     }
 
     /// Returns whether a directory holds a server's data, intact or not.
@@ -119,9 +121,9 @@ public final class DiskJournal implements Journal {
         try (var files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
                     .anyMatch(name ->
-                            name.equals(Identity.FILE)
-                                    || name.equals(CommitMark.FILE)
-                                    || Recovery.isDataFile(name));
+                            name.equals(DirectoryIdentity.FILE_NAME)
+                                    || name.equals(CommitMark.FILE_NAME)
+                                    || JournalRecovery.isDataFile(name));
         }
     }
 
@@ -131,7 +133,7 @@ public final class DiskJournal implements Journal {
     public static void install(
             Path folder, long incarnation, Map<String, String> properties, byte[] state)
             throws IOException {
-        var identity = new Identity(incarnation, properties);
+        var identity = new DirectoryIdentity(incarnation, properties);
         try (var journal =
                 new DiskJournal(
                         FolderDisk.open(folder),
@@ -143,30 +145,37 @@ public final class DiskJournal implements Journal {
                 throw new IOException(folder + " contains data. Move it aside first.");
             }
             journal.writeSnapshot(1, state);
-            create(journal.disk, Recovery.name(Recovery.JOURNAL, 1), incarnation).close();
+            createJournalFile(
+                            journal.disk,
+                            JournalRecovery.dataFileName(JournalRecovery.JOURNAL_PREFIX, 1),
+                            incarnation)
+                    .close();
             identity.write(journal.disk);
         }
     }
 
-    private static Identity initialize(Disk disk, Identity identity) throws IOException {
-        var firstJournalName = Recovery.name(Recovery.JOURNAL, 1);
+    private static DirectoryIdentity initializeDirectory(Disk disk, DirectoryIdentity identity)
+            throws IOException {
+        var firstJournalName = JournalRecovery.dataFileName(JournalRecovery.JOURNAL_PREFIX, 1);
         for (var name : disk.names()) {
             boolean isEmptyJournal =
-                    name.equals(firstJournalName) && disk.read(name).length <= FrameFile.HEADER;
-            if (!isEmptyJournal && Recovery.isDataFile(name)) {
+                    name.equals(firstJournalName)
+                            && disk.read(name).length <= FrameFile.FILE_HEADER_BYTES;
+            if (!isEmptyJournal && JournalRecovery.isDataFile(name)) {
                 throw new IOException(
                         "the data file %s/%s is missing. Restore it, or replace the server."
-                                .formatted(disk.place(), Identity.FILE));
+                                .formatted(disk.place(), DirectoryIdentity.FILE_NAME));
             }
         }
-        create(disk, firstJournalName, identity.incarnation()).close();
+        createJournalFile(disk, firstJournalName, identity.incarnation()).close();
         identity.write(disk);
         return identity;
     }
 
-    private static Disk.Output create(Disk disk, String name, long incarnation) throws IOException {
+    private static Disk.Output createJournalFile(Disk disk, String name, long incarnation)
+            throws IOException {
         var file = disk.create(name);
-        file.write(FrameFile.header(incarnation));
+        file.write(FrameFile.fileHeader(incarnation));
         file.force();
         disk.forceNames();
         return file;
@@ -181,19 +190,24 @@ public final class DiskJournal implements Journal {
     public void replay(Replay replay) throws IOException {
         boolean forceRecovery = disk.names().contains(FORCE_RECOVERY_FILE);
         replay.begin(identity.properties(), expectedProperties, forceRecovery);
-        var recovery = new Recovery(disk, incarnation(), replay);
+        var recovery = new JournalRecovery(disk, incarnation(), replay);
         recovery.run();
-        nextFrame = recovery.nextFrame();
-        bytes = recovery.bytes();
-        stateBytes = recovery.stateBytes();
-        file = create(disk, Recovery.name(Recovery.JOURNAL, nextFrame), incarnation());
+        nextFrameNumber = recovery.nextFrameNumber();
+        journalBytes = recovery.journalBytesRead();
+        lastSnapshotBytes = recovery.snapshotBytes();
+        journalOutput =
+                createJournalFile(
+                        disk,
+                        JournalRecovery.dataFileName(
+                                JournalRecovery.JOURNAL_PREFIX, nextFrameNumber),
+                        incarnation());
         var migration = replay.finish();
         if (migration.isPresent()) {
             // No frame may outlive the properties under which it was written.
-            writeSnapshot(nextFrame, migration.get().state());
+            writeSnapshot(nextFrameNumber, migration.get().state());
             disk.forceNames();
-            new Identity(incarnation(), migration.get().properties()).write(disk);
-            bytes = 0;
+            new DirectoryIdentity(incarnation(), migration.get().properties()).write(disk);
+            journalBytes = 0;
         }
         if (forceRecovery) {
             disk.delete(FORCE_RECOVERY_FILE);
@@ -202,34 +216,36 @@ public final class DiskJournal implements Journal {
     }
 
     @Override
-    public CompletableFuture<?> write(ByteBuffer changes) {
+    public CompletableFuture<?> write(ByteBuffer records) {
         if (!lastWrite.isDone()) {
             throw new IllegalStateException(
                     "a journal write is in progress; wait for it before starting another");
         }
-        int length = FrameFile.frameBytes(changes.remaining());
-        long number = nextFrame;
-        nextFrame++;
-        bytes += length;
-        var output = currentFile();
-        lastWrite = inBackground(() -> write(output, length, number, changes));
+        int frameBytes = FrameFile.frameBytes(records.remaining());
+        long frameNumber = nextFrameNumber;
+        nextFrameNumber++;
+        journalBytes += frameBytes;
+        var output = currentJournalOutput();
+        lastWrite = runInBackground(() -> writeFrame(output, frameBytes, frameNumber, records));
         return lastWrite;
     }
 
-    private void write(Disk.Output output, int length, long number, ByteBuffer changes)
+    private void writeFrame(
+            Disk.Output output, int frameBytes, long frameNumber, ByteBuffer records)
             throws IOException {
-        if (buffer.capacity() < length || buffer.capacity() > MAX_REUSED_BUFFER) {
-            buffer = ByteBuffer.allocateDirect(Math.max(length, 1 << 16));
+        if (writeBuffer.capacity() < frameBytes
+                || writeBuffer.capacity() > MAX_REUSED_BUFFER_BYTES) {
+            writeBuffer = ByteBuffer.allocateDirect(Math.max(frameBytes, 1 << 16));
         }
-        FrameFile.put(buffer.clear(), number, changes);
-        if (preallocated < length) {
-            preallocated = Math.addExact(length, PREALLOCATION_BYTES);
-            output.reserve(preallocated);
+        FrameFile.putFrame(writeBuffer.clear(), frameNumber, records);
+        if (preallocatedBytes < frameBytes) {
+            preallocatedBytes = Math.addExact(frameBytes, PREALLOCATION_BYTES);
+            output.reserve(preallocatedBytes);
         }
-        preallocated -= length;
-        output.write(buffer.flip());
+        preallocatedBytes -= frameBytes;
+        output.write(writeBuffer.flip());
         output.force();
-        CommitMark.write(disk, incarnation(), number);
+        CommitMark.write(disk, incarnation(), frameNumber);
     }
 
     /// A disk write that runs in the background.
@@ -237,7 +253,7 @@ public final class DiskJournal implements Journal {
         void run() throws IOException;
     }
 
-    private CompletableFuture<?> inBackground(DiskWrite task) {
+    private CompletableFuture<?> runInBackground(DiskWrite task) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
@@ -249,71 +265,80 @@ public final class DiskJournal implements Journal {
                 backgroundExecutor);
     }
 
-    private Disk.Output currentFile() {
-        if (file == null) {
+    private Disk.Output currentJournalOutput() {
+        if (journalOutput == null) {
             throw new IllegalStateException(
                     "the journal has not been recovered; call replay before writing");
         }
-        return file;
+        return journalOutput;
     }
 
     @Override
     public boolean wantsSnapshot() throws IOException {
-        if (!snapshot.isDone()) {
+        if (!snapshotWrite.isDone()) {
             return false;
         }
-        finishSnapshot();
-        return bytes >= Math.max(snapshotBytes, Math.min(2 * stateBytes, MAX_SNAPSHOT_THRESHOLD));
+        awaitSnapshot();
+        return journalBytes
+                >= Math.max(
+                        snapshotThresholdBytes,
+                        Math.min(2 * lastSnapshotBytes, MAX_SNAPSHOT_THRESHOLD_BYTES));
     }
 
     @Override
-    public void snapshot(Supplier<byte[]> state) throws IOException {
-        finishSnapshot();
-        currentFile().close();
-        file = create(disk, Recovery.name(Recovery.JOURNAL, nextFrame), incarnation());
-        bytes = 0;
-        preallocated = 0;
-        long number = nextFrame;
-        snapshot =
-                inBackground(() -> {
+    public void snapshot(Supplier<byte[]> stateEncoder) throws IOException {
+        awaitSnapshot();
+        currentJournalOutput().close();
+        journalOutput =
+                createJournalFile(
+                        disk,
+                        JournalRecovery.dataFileName(
+                                JournalRecovery.JOURNAL_PREFIX, nextFrameNumber),
+                        incarnation());
+        journalBytes = 0;
+        preallocatedBytes = 0;
+        long frameNumber = nextFrameNumber;
+        snapshotWrite =
+                runInBackground(() -> {
                     try {
-                        writeSnapshot(number, state.get());
+                        writeSnapshot(frameNumber, stateEncoder.get());
                     } catch (CancellationException _) {
                         // The previous snapshot and the journals still hold the state.
                     }
                 });
     }
 
-    private void writeSnapshot(long number, byte[] state) throws IOException {
-        stateBytes = state.length;
-        var name = Recovery.name(Recovery.SNAPSHOT, number);
-        try (var output = disk.create(name + Recovery.UNFINISHED)) {
-            output.write(FrameFile.header(incarnation()));
+    private void writeSnapshot(long frameNumber, byte[] state) throws IOException {
+        lastSnapshotBytes = state.length;
+        var name = JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, frameNumber);
+        try (var output = disk.create(name + JournalRecovery.TEMPORARY_SUFFIX)) {
+            output.write(FrameFile.fileHeader(incarnation()));
             var frame = ByteBuffer.allocate(FrameFile.frameBytes(state.length));
-            FrameFile.put(frame, number, ByteBuffer.wrap(state));
+            FrameFile.putFrame(frame, frameNumber, ByteBuffer.wrap(state));
             output.write(frame.flip());
             output.force();
         }
-        var storedBytes = ByteBuffer.wrap(disk.read(name + Recovery.UNFINISHED));
+        var storedBytes = ByteBuffer.wrap(disk.read(name + JournalRecovery.TEMPORARY_SUFFIX));
         if (!FrameFile.headerDefect(storedBytes, incarnation()).isEmpty()
-                || FrameFile.payload(storedBytes, FrameFile.HEADER, number) == null) {
+                || FrameFile.readPayload(storedBytes, FrameFile.FILE_HEADER_BYTES, frameNumber)
+                        == null) {
             throw new IOException(
                     "a snapshot was damaged while being written. Check the disk of "
                             + disk.place());
         }
-        disk.rename(name + Recovery.UNFINISHED, name);
+        disk.rename(name + JournalRecovery.TEMPORARY_SUFFIX, name);
         disk.forceNames();
         for (var oldFile : disk.names()) {
-            if (Recovery.isObsolete(oldFile, number)) {
+            if (JournalRecovery.isObsolete(oldFile, frameNumber)) {
                 disk.delete(oldFile);
             }
         }
     }
 
     /// Waits until the snapshot in progress has been written, and throws if writing it failed.
-    private void finishSnapshot() throws IOException {
+    private void awaitSnapshot() throws IOException {
         try {
-            snapshot.join();
+            snapshotWrite.join();
         } catch (CompletionException e) {
             throw new IOException("cannot write a snapshot in " + disk.place(), e.getCause());
         }
@@ -323,9 +348,9 @@ public final class DiskJournal implements Journal {
     @Override
     public void close() throws IOException {
         try (disk;
-                var _ = file) {
+                var _ = journalOutput) {
             var _ = lastWrite.handle((_, _) -> true).join();
-            finishSnapshot();
+            awaitSnapshot();
         }
     }
 }

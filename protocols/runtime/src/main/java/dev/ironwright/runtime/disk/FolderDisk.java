@@ -15,15 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 /// A [Disk] backed by a file system directory, which is locked against other processes.
 public final class FolderDisk implements Disk {
 
-    private static final String LOCK = "lock";
+    private static final String LOCK_FILE_NAME = "lock";
 
     private final Path folder;
-    private final FileChannel lock;
+    private final FileChannel lockChannel;
     private final Map<String, FileChannel> overwriteChannels = new ConcurrentHashMap<>();
 
-    private FolderDisk(Path folder, FileChannel lock) {
+    private FolderDisk(Path folder, FileChannel lockChannel) {
         this.folder = folder;
-        this.lock = lock;
+        this.lockChannel = lockChannel;
     }
 
     /// Creates the directory if necessary, and locks it.
@@ -31,20 +31,22 @@ public final class FolderDisk implements Disk {
     /// @throws IOException if it is already locked or inaccessible
     public static FolderDisk open(Path folder) throws IOException {
         createDurably(folder.toAbsolutePath());
-        var lock =
+        var lockChannel =
                 FileChannel.open(
-                        folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                        folder.resolve(LOCK_FILE_NAME),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
         try {
-            if (lock.tryLock() != null) {
-                return new FolderDisk(folder, lock);
+            if (lockChannel.tryLock() != null) {
+                return new FolderDisk(folder, lockChannel);
             }
         } catch (OverlappingFileLockException _) {
             // This process holds the lock. Reported below.
         } catch (IOException e) {
-            lock.close();
+            lockChannel.close();
             throw e;
         }
-        lock.close();
+        lockChannel.close();
         throw new IOException(
                 "the data directory is in use by another process; stop the server that has locked "
                         + folder);
@@ -54,37 +56,37 @@ public final class FolderDisk implements Disk {
     public List<String> names() throws IOException {
         try (var files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.equals(LOCK))
+                    .filter(fileName -> !fileName.equals(LOCK_FILE_NAME))
                     .sorted()
                     .toList();
         }
     }
 
     @Override
-    public byte[] read(String name) throws IOException {
-        return Files.readAllBytes(folder.resolve(name));
+    public byte[] read(String fileName) throws IOException {
+        return Files.readAllBytes(folder.resolve(fileName));
     }
 
     @Override
-    public Output create(String name) throws IOException {
+    public Output create(String fileName) throws IOException {
         return new FileOutput(
                 FileChannel.open(
-                        folder.resolve(name),
+                        folder.resolve(fileName),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE));
     }
 
     @Override
-    public void overwrite(String name, ByteBuffer bytes) throws IOException {
-        var file = overwriteChannels.get(name);
+    public void overwrite(String fileName, ByteBuffer bytes) throws IOException {
+        var file = overwriteChannels.get(fileName);
         if (file == null) {
             file =
                     FileChannel.open(
-                            folder.resolve(name),
+                            folder.resolve(fileName),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
-            overwriteChannels.put(name, file);
+            overwriteChannels.put(fileName, file);
         }
         for (long offset = 0; bytes.hasRemaining(); ) {
             offset += file.write(bytes, offset);
@@ -92,25 +94,25 @@ public final class FolderDisk implements Disk {
     }
 
     @Override
-    public void cut(String name, long length) throws IOException {
-        try (var file = FileChannel.open(folder.resolve(name), StandardOpenOption.WRITE)) {
-            file.truncate(length);
+    public void cut(String fileName, long newLength) throws IOException {
+        try (var file = FileChannel.open(folder.resolve(fileName), StandardOpenOption.WRITE)) {
+            file.truncate(newLength);
             file.force(true);
         }
     }
 
     @Override
-    public void rename(String from, String to) throws IOException {
+    public void rename(String oldName, String newName) throws IOException {
         Files.move(
-                folder.resolve(from),
-                folder.resolve(to),
+                folder.resolve(oldName),
+                folder.resolve(newName),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override
-    public void delete(String name) throws IOException {
-        Files.deleteIfExists(folder.resolve(name));
+    public void delete(String fileName) throws IOException {
+        Files.deleteIfExists(folder.resolve(fileName));
     }
 
     @Override
@@ -134,8 +136,8 @@ public final class FolderDisk implements Disk {
         if (System.getProperty("os.name", "").startsWith("Windows")) {
             return;
         }
-        try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
+        try (var directoryChannel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            directoryChannel.force(true);
         }
     }
 
@@ -146,7 +148,7 @@ public final class FolderDisk implements Disk {
 
     @Override
     public void close() throws IOException {
-        try (lock) {
+        try (lockChannel) {
             for (var file : overwriteChannels.values()) {
                 file.close();
             }
@@ -170,9 +172,9 @@ public final class FolderDisk implements Disk {
         }
 
         @Override
-        public void reserve(int bytes) throws IOException {
+        public void reserve(int byteCount) throws IOException {
             hasPreallocated = true;
-            var zeros = ByteBuffer.allocate(bytes);
+            var zeros = ByteBuffer.allocate(byteCount);
             while (zeros.hasRemaining()) {
                 file.write(zeros, file.position() + zeros.position());
             }

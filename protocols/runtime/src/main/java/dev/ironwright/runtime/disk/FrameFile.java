@@ -13,83 +13,84 @@ import java.util.zip.CRC32C;
 /// ```
 ///
 /// Frames are numbered from 1 without a gap, across files. A frame is written and synced before the
-/// next is begun. So a crash can leave only the last one torn, and a frame that is bad with a good one
-/// behind it was damaged later.
+/// next is begun. So a crash can leave only the last one torn, and a frame that is bad with a
+/// good one behind it was damaged later.
 final class FrameFile {
 
-    static final int HEADER = 8 + 4 + 8;
+    static final int FILE_HEADER_BYTES = 8 + 4 + 8;
 
-    private static final int FRAME_HEADER = 4 + 4 + 8 + 4;
-    private static final long MAGIC = 0x49524F4E4A524E4CL;
-    private static final int VERSION = 1;
+    private static final int FRAME_HEADER_BYTES = 4 + 4 + 8 + 4;
+    private static final long FILE_MAGIC = 0x49524F4E4A524E4CL;
+    private static final int FORMAT_VERSION = 1;
     private static final int FRAME_MAGIC = 0x4652414D;
 
     private FrameFile() {}
 
-    static ByteBuffer header(long incarnation) {
-        return ByteBuffer.allocate(HEADER)
-                .putLong(MAGIC)
-                .putInt(VERSION)
+    static ByteBuffer fileHeader(long incarnation) {
+        return ByteBuffer.allocate(FILE_HEADER_BYTES)
+                .putLong(FILE_MAGIC)
+                .putInt(FORMAT_VERSION)
                 .putLong(incarnation)
                 .flip();
     }
 
     /// Returns a description of the header's defect, or "" if it is valid.
-    static String headerDefect(ByteBuffer file, long incarnation) {
-        if (file.limit() < HEADER || file.getLong(0) != MAGIC) {
+    static String headerDefect(ByteBuffer fileBytes, long incarnation) {
+        if (fileBytes.limit() < FILE_HEADER_BYTES || fileBytes.getLong(0) != FILE_MAGIC) {
             return "its header is invalid";
         }
-        if (file.getInt(8) != VERSION) {
+        if (fileBytes.getInt(8) != FORMAT_VERSION) {
             return "another version of Ironwright wrote it in format %d instead of %d"
-                    .formatted(file.getInt(8), VERSION);
+                    .formatted(fileBytes.getInt(8), FORMAT_VERSION);
         }
-        return file.getLong(12) == incarnation ? "" : "it belongs to another data directory";
+        return fileBytes.getLong(12) == incarnation ? "" : "it belongs to another data directory";
     }
 
-    static int frameBytes(int payload) {
-        return Math.addExact(FRAME_HEADER, payload);
+    static int frameBytes(int payloadBytes) {
+        return Math.addExact(FRAME_HEADER_BYTES, payloadBytes);
     }
 
-    static void put(ByteBuffer target, long number, ByteBuffer payload) {
+    static void putFrame(ByteBuffer target, long frameNumber, ByteBuffer payload) {
         target.putInt(FRAME_MAGIC)
                 .putInt(payload.remaining())
-                .putLong(number)
-                .putInt(checksum(number, payload))
+                .putLong(frameNumber)
+                .putInt(checksum(frameNumber, payload))
                 .put(payload.duplicate());
     }
 
     /// Returns the payload of the frame at an offset, or null if it is incomplete or invalid.
-    static @Nullable ByteBuffer payload(ByteBuffer file, int offset, long number) {
-        if (file.limit() - offset < FRAME_HEADER
-                || file.getInt(offset) != FRAME_MAGIC
-                || file.getLong(offset + 8) != number) {
+    static @Nullable ByteBuffer readPayload(ByteBuffer fileBytes, int offset, long frameNumber) {
+        if (fileBytes.limit() - offset < FRAME_HEADER_BYTES
+                || fileBytes.getInt(offset) != FRAME_MAGIC
+                || fileBytes.getLong(offset + 8) != frameNumber) {
             return null;
         }
-        int length = file.getInt(offset + 4);
-        if (length < 0 || length > file.limit() - offset - FRAME_HEADER) {
+        int payloadLength = fileBytes.getInt(offset + 4);
+        if (payloadLength < 0 || payloadLength > fileBytes.limit() - offset - FRAME_HEADER_BYTES) {
             return null;
         }
-        var payload = file.slice(offset + FRAME_HEADER, length);
-        return checksum(number, payload) == file.getInt(offset + 16) ? payload : null;
+        var payload = fileBytes.slice(offset + FRAME_HEADER_BYTES, payloadLength);
+        return checksum(frameNumber, payload) == fileBytes.getInt(offset + 16) ? payload : null;
     }
 
     /// Returns true if a valid frame with this number or a higher one starts at or after an offset.
     /// One bad sector can destroy many consecutive frames.
-    static boolean hasValidFrameAfter(ByteBuffer file, int offset, long number) {
+    static boolean hasValidFrameAfter(ByteBuffer fileBytes, int offset, long minFrameNumber) {
         for (int candidateOffset = offset;
-                candidateOffset <= file.limit() - FRAME_HEADER;
+                candidateOffset <= fileBytes.limit() - FRAME_HEADER_BYTES;
                 candidateOffset++) {
-            long frameNumber = file.getLong(candidateOffset + 8);
-            if (frameNumber >= number && payload(file, candidateOffset, frameNumber) != null) {
+            long frameNumber = fileBytes.getLong(candidateOffset + 8);
+            if (frameNumber >= minFrameNumber
+                    && readPayload(fileBytes, candidateOffset, frameNumber) != null) {
                 return true;
             }
         }
         return false;
     }
 
-    private static int checksum(long number, ByteBuffer payload) {
+    private static int checksum(long frameNumber, ByteBuffer payload) {
         var crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(12).putInt(payload.remaining()).putLong(number).flip());
+        crc.update(ByteBuffer.allocate(12).putInt(payload.remaining()).putLong(frameNumber).flip());
         crc.update(payload.duplicate());
         return (int) crc.getValue();
     }

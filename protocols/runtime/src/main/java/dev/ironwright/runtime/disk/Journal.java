@@ -24,7 +24,7 @@ public interface Journal extends Closeable {
     ///
     /// @return a future that completes when the records are durable, or fails with an
     ///   [IOException]
-    CompletableFuture<?> write(ByteBuffer changes);
+    CompletableFuture<?> write(ByteBuffer records);
 
     /// Returns true if the journal has grown enough to need a snapshot.
     ///
@@ -33,9 +33,9 @@ public interface Journal extends Closeable {
 
     /// Starts a snapshot, which replaces all earlier records once it is durable.
     ///
-    /// @param state encodes the state later, on another thread; it may throw a
+    /// @param stateEncoder encodes the state later, on another thread; it may throw a
     ///   [java.util.concurrent.CancellationException] to keep the journal instead
-    void snapshot(Supplier<byte[]> state) throws IOException;
+    void snapshot(Supplier<byte[]> stateEncoder) throws IOException;
 
     /// Receives a journal's contents during recovery: at most one snapshot, then later records
     /// in order.
@@ -43,10 +43,14 @@ public interface Journal extends Closeable {
 
         /// Receives the directory's properties before any data. By default, they must not change.
         ///
-        /// @param forced whether the operator has disabled compatibility checks for this start
-        default void begin(Map<String, String> stored, Map<String, String> wanted, boolean forced)
+        /// @param isRecoveryForced whether the operator has disabled compatibility checks for
+        ///     this start
+        default void begin(
+                Map<String, String> storedProperties,
+                Map<String, String> expectedProperties,
+                boolean isRecoveryForced)
                 throws IOException {
-            if (!stored.equals(wanted)) {
+            if (!storedProperties.equals(expectedProperties)) {
                 throw new IOException(
                         "the data directory was written with other code or parameters");
             }
@@ -61,7 +65,7 @@ public interface Journal extends Closeable {
         void snapshot(byte[] state) throws IOException;
 
         /// Receives the records of one write.
-        void changes(ByteBuffer changes) throws IOException;
+        void changes(ByteBuffer records) throws IOException;
     }
 
     /// New properties of a directory, and the snapshot that replaces its journal.

@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 /// restart, because it has lost its state.
 public record NoJournal(long incarnation) implements Journal {
 
-    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+    private static final CompletableFuture<?> COMPLETED_WRITE =
+            CompletableFuture.completedFuture(null);
 
     /// Creates a journal with a new random incarnation.
     public static NoJournal begin() {
@@ -20,8 +21,8 @@ public record NoJournal(long incarnation) implements Journal {
     public void replay(Replay replay) {}
 
     @Override
-    public CompletableFuture<?> write(ByteBuffer changes) {
-        return DONE;
+    public CompletableFuture<?> write(ByteBuffer records) {
+        return COMPLETED_WRITE;
     }
 
     @Override
@@ -30,7 +31,7 @@ public record NoJournal(long incarnation) implements Journal {
     }
 
     @Override
-    public void snapshot(Supplier<byte[]> state) {}
+    public void snapshot(Supplier<byte[]> stateEncoder) {}
 
     @Override
     public void close() {}

@@ -10,41 +10,41 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// A simulated client that sends requests sequentially and records their history.
-final class SimulatedClient implements SimulatedNetwork.Port {
+final class SimulatedClient implements SimulatedNetwork.Node {
 
     private static final long RETRY_MILLIS = 200;
-    private static final long THINK_MILLIS = 10;
+    private static final long THINK_TIME_MILLIS = 10;
 
     /// The chance per thousand requests that a new session reuses this client's name.
     private static final int NAME_REUSE_PER_THOUSAND = 50;
 
     private final HostName name;
-    private final Supplier<ClientSession> sessions;
-    private final Schedule schedule;
+    private final Supplier<ClientSession> sessionFactory;
+    private final EventScheduler scheduler;
     private final SimulatedNetwork network;
-    private final Simulation.Clients plan;
+    private final Simulation.Clients workload;
     private final List<Operation> history = new ArrayList<>();
     private ClientSession session;
-    private byte[] request = {};
-    private long invokedAt;
+    private byte[] currentRequest = {};
+    private long invokedAtEvent;
     private boolean awaitingResponse;
     private boolean sessionExpired;
-    private final boolean reusesName;
+    private final boolean mayReuseName;
 
     SimulatedClient(
             HostName name,
-            Supplier<ClientSession> sessions,
-            Schedule schedule,
+            Supplier<ClientSession> sessionFactory,
+            EventScheduler scheduler,
             SimulatedNetwork network,
-            Simulation.Clients plan,
-            boolean reusesName) {
-        this.reusesName = reusesName;
+            Simulation.Clients workload,
+            boolean mayReuseName) {
+        this.mayReuseName = mayReuseName;
         this.name = name;
-        this.sessions = sessions;
-        session = sessions.get();
-        this.schedule = schedule;
+        this.sessionFactory = sessionFactory;
+        session = sessionFactory.get();
+        this.scheduler = scheduler;
         this.network = network;
-        this.plan = plan;
+        this.workload = workload;
     }
 
     @Override
@@ -63,10 +63,10 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     }
 
     boolean isDone() {
-        return sessionExpired || history.size() == plan.requests();
+        return sessionExpired || history.size() == workload.requests();
     }
 
-    boolean hasExpired() {
+    boolean hasSessionExpired() {
         return sessionExpired;
     }
 
@@ -74,24 +74,24 @@ final class SimulatedClient implements SimulatedNetwork.Port {
         if (isDone()) {
             return;
         }
-        if (schedule.chance(NAME_REUSE_PER_THOUSAND) && reusesName) {
-            session = sessions.get();
-            session.startAfter(schedule.steps());
+        if (scheduler.occursWithChance(NAME_REUSE_PER_THOUSAND) && mayReuseName) {
+            session = sessionFactory.get();
+            session.startAfter(scheduler.executedEventCount());
         }
-        request = plan.request().of(name.index(), history.size());
-        invokedAt = schedule.steps();
+        currentRequest = workload.request().of(name.index(), history.size());
+        invokedAtEvent = scheduler.executedEventCount();
         awaitingResponse = true;
-        send(session.ask(request));
+        send(session.ask(currentRequest));
         scheduleRetry(history.size());
     }
 
-    private void scheduleRetry(int number) {
-        schedule.afterRandomDelay(
+    private void scheduleRetry(int requestIndex) {
+        scheduler.scheduleAfterRandomDelay(
                 RETRY_MILLIS,
                 () -> {
-                    if (awaitingResponse && history.size() == number) {
+                    if (awaitingResponse && history.size() == requestIndex) {
                         send(session.askAgain());
-                        scheduleRetry(number);
+                        scheduleRetry(requestIndex);
                     }
                 });
     }
@@ -107,7 +107,7 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     public void received(HostName source, byte[] message) {
         try {
             if (!sessionExpired) {
-                handle(session.hear(source, message));
+                handleReaction(session.hear(source, message));
             }
         } catch (SessionExpiredException _) {
             sessionExpired = true;
@@ -115,14 +115,18 @@ final class SimulatedClient implements SimulatedNetwork.Port {
         }
     }
 
-    private void handle(ClientSession.Heard reaction) {
+    private void handleReaction(ClientSession.Heard reaction) {
         send(reaction.next());
         if (awaitingResponse && reaction.answer().isPresent()) {
             awaitingResponse = false;
             history.add(
                     new Operation(
-                            name, request, reaction.answer().get(), invokedAt, schedule.steps()));
-            schedule.afterRandomDelay(THINK_MILLIS, this::startRequest);
+                            name,
+                            currentRequest,
+                            reaction.answer().get(),
+                            invokedAtEvent,
+                            scheduler.executedEventCount()));
+            scheduler.scheduleAfterRandomDelay(THINK_TIME_MILLIS, this::startRequest);
         }
     }
 }

@@ -16,35 +16,36 @@ import java.util.random.RandomGenerator;
 /// An in-memory disk on which a crash randomly loses, truncates or corrupts unsynced data.
 final class SimulatedDisk implements Disk {
 
-    static final String FULL = "No space left on device";
+    static final String DISK_FULL_MESSAGE = "No space left on device";
 
     /// Limits preallocated space, because more trailing zeros would not test anything new.
-    private static final int MAX_RESERVED = 50;
+    private static final int MAX_RESERVED_BYTES = 50;
 
     /// The contents of a simulated file and the length of its synced prefix.
-    private static final class Content {
+    private static final class SimulatedFile {
         private byte[] bytes = {};
-        private int synced;
+        private int syncedLength;
 
         /// The number of preallocated zeros that may follow the contents after a crash.
         private int reservedBytes;
 
-        private void add(ByteBuffer data) {
-            int size = bytes.length;
-            bytes = Arrays.copyOf(bytes, size + data.remaining());
-            data.get(bytes, size, data.remaining());
+        private void append(ByteBuffer data) {
+            int previousLength = bytes.length;
+            bytes = Arrays.copyOf(bytes, previousLength + data.remaining());
+            data.get(bytes, previousLength, data.remaining());
         }
     }
 
-    private final Map<String, Content> files = new TreeMap<>();
+    private final Map<String, SimulatedFile> files = new TreeMap<>();
 
     /// The durable directory entries, and the changes to them that are not yet synced.
-    private final Map<String, Content> synced = new TreeMap<>();
+    private final Map<String, SimulatedFile> durableFiles = new TreeMap<>();
 
-    private final List<Consumer<Map<String, Content>>> unsyncedChanges = new ArrayList<>();
+    private final List<Consumer<Map<String, SimulatedFile>>> unsyncedDirectoryChanges =
+            new ArrayList<>();
 
-    private int crashAfter = Integer.MAX_VALUE;
-    private int fullAfter = Integer.MAX_VALUE;
+    private int operationsUntilCrash = Integer.MAX_VALUE;
+    private int writesUntilFull = Integer.MAX_VALUE;
 
     /// False for a faulty disk whose fsync returns without making data durable.
     private final boolean syncIsDurable;
@@ -54,84 +55,89 @@ final class SimulatedDisk implements Disk {
     }
 
     /// Makes the process crash after the given number of disk operations.
-    void crashAfter(int operations) {
-        crashAfter = operations;
+    void crashAfterOperations(int operationCount) {
+        operationsUntilCrash = operationCount;
     }
 
     /// Makes the disk full after the given number of writing operations.
-    void fullAfter(int operations) {
-        fullAfter = operations;
+    void fillAfterWrites(int operationCount) {
+        writesUntilFull = operationCount;
     }
 
     /// Returns the disk's contents after a process crash or a power failure, chosen at
     /// random.
-    SimulatedDisk afterCrash(RandomGenerator random) {
+    SimulatedDisk copyAfterCrash(RandomGenerator random) {
         if (random.nextBoolean()) {
             return copy();
         }
-        for (var change : unsyncedChanges) {
+        for (var directoryChange : unsyncedDirectoryChanges) {
             if (random.nextBoolean()) {
-                change.accept(synced);
+                directoryChange.accept(durableFiles);
             }
         }
         var diskAfterCrash = new SimulatedDisk(syncIsDurable);
-        synced.forEach((name, file) -> diskAfterCrash.putDurable(name, tornContents(file, random)));
+        durableFiles.forEach(
+                (name, file) -> diskAfterCrash.putDurableFile(name, tornContents(file, random)));
         return diskAfterCrash;
     }
 
     /// Returns an independent copy, in which all contents are durable.
     SimulatedDisk copy() {
-        var copy = new SimulatedDisk(syncIsDurable);
+        var diskCopy = new SimulatedDisk(syncIsDurable);
         files.forEach((name, file) ->
-                copy.putDurable(
+                diskCopy.putDurableFile(
                         name, Arrays.copyOf(file.bytes, file.bytes.length + file.reservedBytes)));
-        return copy;
+        return diskCopy;
     }
 
-    private void putDurable(String name, byte[] bytes) {
-        var file = new Content();
+    private void putDurableFile(String name, byte[] bytes) {
+        var file = new SimulatedFile();
         file.bytes = bytes;
-        file.synced = bytes.length;
+        file.syncedLength = bytes.length;
         files.put(name, file);
-        synced.put(name, file);
+        durableFiles.put(name, file);
     }
 
-    private static byte[] tornContents(Content file, RandomGenerator random) {
-        int length = random.nextInt(file.synced, file.bytes.length + 1);
-        var bytes = Arrays.copyOf(file.bytes, length);
-        if (length > file.synced && random.nextBoolean()) {
-            int from = random.nextInt(file.synced, length);
-            int to = random.nextInt(from, length) + 1;
-            Arrays.fill(bytes, from, to, random.nextBoolean() ? 0 : (byte) random.nextInt());
+    private static byte[] tornContents(SimulatedFile file, RandomGenerator random) {
+        int survivingLength = random.nextInt(file.syncedLength, file.bytes.length + 1);
+        var bytes = Arrays.copyOf(file.bytes, survivingLength);
+        if (survivingLength > file.syncedLength && random.nextBoolean()) {
+            int corruptionStart = random.nextInt(file.syncedLength, survivingLength);
+            int corruptionEnd = random.nextInt(corruptionStart, survivingLength) + 1;
+            Arrays.fill(
+                    bytes,
+                    corruptionStart,
+                    corruptionEnd,
+                    random.nextBoolean() ? 0 : (byte) random.nextInt());
         }
-        return Arrays.copyOf(bytes, length + random.nextInt(file.reservedBytes + 1));
+        return Arrays.copyOf(bytes, survivingLength + random.nextInt(file.reservedBytes + 1));
     }
 
-    private void countOperation() {
-        if (crashAfter-- <= 0) {
-            throw new Crash();
+    private void countOperationOrCrash() {
+        if (operationsUntilCrash-- <= 0) {
+            throw new SimulatedCrash();
         }
     }
 
     /// Cancels any scheduled crash or full disk.
-    void heal() {
-        crashAfter = Integer.MAX_VALUE;
-        fullAfter = Integer.MAX_VALUE;
+    void cancelFaults() {
+        operationsUntilCrash = Integer.MAX_VALUE;
+        writesUntilFull = Integer.MAX_VALUE;
     }
 
     private boolean countWriteAndCheckFull() {
-        countOperation();
-        fullAfter = Math.max(0, fullAfter - 1);
-        return fullAfter == 0;
+        countOperationOrCrash();
+        writesUntilFull = Math.max(0, writesUntilFull - 1);
+        return writesUntilFull == 0;
     }
 
     private static IOException diskFullError() {
-        return new IOException(FULL);
+        return new IOException(DISK_FULL_MESSAGE);
     }
 
-    private void changeDirectory(Consumer<Map<String, Content>> change) {
-        change.accept(files);
-        unsyncedChanges.add(change);
+    private void applyDirectoryChange(Consumer<Map<String, SimulatedFile>> directoryChange) {
+        directoryChange.accept(files);
+        unsyncedDirectoryChanges.add(directoryChange);
     }
 
     @Override
@@ -141,10 +147,10 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public byte[] read(String name) throws IOException {
-        return find(name).bytes.clone();
+        return requireFile(name).bytes.clone();
     }
 
-    private Content find(String name) throws IOException {
+    private SimulatedFile requireFile(String name) throws IOException {
         var file = files.get(name);
         if (file == null) {
             throw new FileNotFoundException(name);
@@ -157,16 +163,16 @@ final class SimulatedDisk implements Disk {
         if (countWriteAndCheckFull()) {
             throw diskFullError();
         }
-        var file = new Content();
-        changeDirectory(names -> names.put(name, file));
+        var file = new SimulatedFile();
+        applyDirectoryChange(directory -> directory.put(name, file));
         return new Output() {
             @Override
             public void write(ByteBuffer bytes) throws IOException {
                 if (countWriteAndCheckFull()) {
-                    file.add(bytes.slice(0, bytes.remaining() / 2));
+                    file.append(bytes.slice(0, bytes.remaining() / 2));
                     throw diskFullError();
                 }
-                file.add(bytes);
+                file.append(bytes);
             }
 
             @Override
@@ -174,14 +180,14 @@ final class SimulatedDisk implements Disk {
                 if (countWriteAndCheckFull()) {
                     throw diskFullError();
                 }
-                file.reservedBytes = Math.min(bytes, MAX_RESERVED);
+                file.reservedBytes = Math.min(bytes, MAX_RESERVED_BYTES);
             }
 
             @Override
             public void force() {
-                countOperation();
+                countOperationOrCrash();
                 if (syncIsDurable) {
-                    file.synced = file.bytes.length;
+                    file.syncedLength = file.bytes.length;
                 }
             }
 
@@ -194,35 +200,35 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void cut(String name, long length) throws IOException {
-        countOperation();
-        var file = find(name);
+        countOperationOrCrash();
+        var file = requireFile(name);
         file.bytes = Arrays.copyOf(file.bytes, (int) length);
-        file.synced = file.bytes.length;
+        file.syncedLength = file.bytes.length;
     }
 
     @Override
-    public void rename(String from, String to) throws IOException {
-        countOperation();
-        find(from);
-        changeDirectory(names -> {
-            var file = names.remove(from);
+    public void rename(String oldName, String newName) throws IOException {
+        countOperationOrCrash();
+        requireFile(oldName);
+        applyDirectoryChange(directory -> {
+            var file = directory.remove(oldName);
             if (file != null) {
-                names.put(to, file);
+                directory.put(newName, file);
             }
         });
     }
 
     @Override
     public void delete(String name) {
-        countOperation();
-        changeDirectory(names -> names.remove(name));
+        countOperationOrCrash();
+        applyDirectoryChange(directory -> directory.remove(name));
     }
 
     @Override
     public void forceNames() {
-        countOperation();
-        unsyncedChanges.forEach(change -> change.accept(synced));
-        unsyncedChanges.clear();
+        countOperationOrCrash();
+        unsyncedDirectoryChanges.forEach(directoryChange -> directoryChange.accept(durableFiles));
+        unsyncedDirectoryChanges.clear();
     }
 
     @Override
@@ -233,7 +239,7 @@ final class SimulatedDisk implements Disk {
     @Override
     public void close() {}
 
-    long size() {
+    long totalBytes() {
         return files.values().stream().mapToLong(file -> file.bytes.length).sum();
     }
 }

@@ -21,49 +21,49 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Runs the production host loop and journal on a simulated disk, network and clock.
-final class SimulatedHost implements SimulatedNetwork.Port, Transport {
+final class SimulatedHost implements SimulatedNetwork.Node, Transport {
 
     private static final long DOWNTIME_MILLIS = 100;
-    private static final long DECADE = Duration.ofDays(3650).toMillis();
-    private static final long SNAPSHOT_BYTES = 2000;
+    private static final long DECADE_MILLIS = Duration.ofDays(3650).toMillis();
+    private static final long SNAPSHOT_THRESHOLD_BYTES = 2000;
 
     private final HostSetup setup;
-    private final Schedule schedule;
+    private final EventScheduler scheduler;
     private final SimulatedNetwork network;
     private final Counters counters = new Counters();
     private final LoopOptions options;
-    private final Flaw flaw;
-    private final Optional<Path> folder;
+    private final Flaw injectedFlaw;
+    private final Optional<Path> stepLogFolder;
     private SimulatedDisk disk;
-    private @Nullable RecoveryFaults recoveryFaults;
+    private @Nullable RecoveryFaultInjector recoveryFaultInjector;
 
     /// The host's own disk while it runs on a disk of another cluster; otherwise null.
     private @Nullable SimulatedDisk ownDisk;
 
     private @Nullable HostLoop loop;
-    private @Nullable StepLog log;
-    private long nextTurn = Long.MAX_VALUE;
-    private long clock = 1_800_000_000_000L;
-    private boolean isDecadeAhead;
-    private long lastHostTime;
+    private @Nullable StepLog stepLog;
+    private long nextTurnAtMillis = Long.MAX_VALUE;
+    private long clockOffsetMillis = 1_800_000_000_000L;
+    private boolean isClockDecadeAhead;
+    private long lastHostMillis;
 
     /// Incremented on each start and crash, to cancel the tasks of the previous process.
-    private int generation;
+    private int processGeneration;
 
     SimulatedHost(
             HostSetup setup,
-            Schedule schedule,
+            EventScheduler scheduler,
             SimulatedNetwork network,
-            Flaw flaw,
+            Flaw injectedFlaw,
             LoopOptions options,
-            Optional<Path> folder) {
+            Optional<Path> stepLogFolder) {
         this.setup = setup;
-        this.schedule = schedule;
+        this.scheduler = scheduler;
         this.network = network;
         this.options = options;
-        this.flaw = flaw;
-        this.folder = folder;
-        disk = new SimulatedDisk(flaw != Flaw.DISKS_THAT_LIE);
+        this.injectedFlaw = injectedFlaw;
+        this.stepLogFolder = stepLogFolder;
+        disk = new SimulatedDisk(injectedFlaw != Flaw.DISKS_THAT_LIE);
     }
 
     @Override
@@ -90,110 +90,115 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     /// Starts the process.
     void start() {
-        generation++;
+        processGeneration++;
         try {
-            var openedLoop = HostLoop.open(setup, options, journal(disk), this, counters);
-            lastHostTime = openedLoop.time();
-            watch(openedLoop);
+            var openedLoop = HostLoop.open(setup, options, openJournal(disk), this, counters);
+            lastHostMillis = openedLoop.time();
+            attachStepLog(openedLoop);
             loop = openedLoop;
-            turnAt(schedule.now());
-        } catch (Crash _) {
+            scheduleTurnAt(scheduler.nowMillis());
+        } catch (SimulatedCrash _) {
             crash();
         } catch (IOException e) {
             handleStop(e);
         }
     }
 
-    private void watch(HostLoop openedLoop) throws IOException {
-        if (folder.isPresent()) {
-            closeLog();
-            log = StepLog.open(folder.get(), setup.code().protocol(), name());
-            openedLoop.watch(log);
+    private void attachStepLog(HostLoop openedLoop) throws IOException {
+        if (stepLogFolder.isPresent()) {
+            closeStepLog();
+            stepLog = StepLog.open(stepLogFolder.get(), setup.code().protocol(), name());
+            openedLoop.watch(stepLog);
         }
     }
 
-    void closeLog() {
-        if (log != null) {
-            log.close();
+    void closeStepLog() {
+        if (stepLog != null) {
+            stepLog.close();
         }
     }
 
-    private Journal journal(SimulatedDisk journalDisk) throws IOException {
+    private Journal openJournal(SimulatedDisk journalDisk) throws IOException {
         var journal =
                 DiskJournal.open(
                         journalDisk,
                         setup.identity(),
-                        schedule.random,
-                        SNAPSHOT_BYTES,
-                        this::inBackground);
-        return flaw == Flaw.LATE_WRITES ? new LateJournal(journal) : journal;
+                        scheduler.random,
+                        SNAPSHOT_THRESHOLD_BYTES,
+                        this::runInBackground);
+        return injectedFlaw == Flaw.LATE_WRITES ? new DelayedWriteJournal(journal) : journal;
     }
 
     /// Schedules a simulated background disk write after a random delay, which is usually
     /// short.
-    private void inBackground(Runnable task) {
-        scheduleUnlessCrashed(schedule.random.nextLong(schedule.chance(100) ? 50 : 2), task);
+    private void runInBackground(Runnable task) {
+        scheduleUnlessCrashed(
+                scheduler.random.nextLong(scheduler.occursWithChance(100) ? 50 : 2), task);
     }
 
-    private void scheduleUnlessCrashed(long delay, Runnable task) {
-        int scheduledGeneration = generation;
-        schedule.after(
-                delay,
+    private void scheduleUnlessCrashed(long delayMillis, Runnable task) {
+        int scheduledGeneration = processGeneration;
+        scheduler.scheduleAfter(
+                delayMillis,
                 () -> {
-                    if (generation == scheduledGeneration) {
+                    if (processGeneration == scheduledGeneration) {
                         try {
                             task.run();
-                        } catch (Crash _) {
+                        } catch (SimulatedCrash _) {
                             crash();
                         }
                     }
                 });
     }
 
-    private void turnAt(long time) {
-        if (time < nextTurn) {
-            nextTurn = time;
+    private void scheduleTurnAt(long turnAtMillis) {
+        if (turnAtMillis < nextTurnAtMillis) {
+            nextTurnAtMillis = turnAtMillis;
             scheduleUnlessCrashed(
-                    time - schedule.now(),
+                    turnAtMillis - scheduler.nowMillis(),
                     () -> {
-                        if (nextTurn == time) {
-                            turn();
+                        if (nextTurnAtMillis == turnAtMillis) {
+                            runTurn();
                         }
                     });
         }
     }
 
-    private void turn() {
-        nextTurn = Long.MAX_VALUE;
+    private void runTurn() {
+        nextTurnAtMillis = Long.MAX_VALUE;
         try {
-            long delay = loop().turn(clock + schedule.now() + (isDecadeAhead ? DECADE : 0));
-            checkTime();
-            turnAt(schedule.now() + Math.max(1, delay));
+            long delayMillis =
+                    loop().turn(
+                                    clockOffsetMillis
+                                            + scheduler.nowMillis()
+                                            + (isClockDecadeAhead ? DECADE_MILLIS : 0));
+            checkHostClock();
+            scheduleTurnAt(scheduler.nowMillis() + Math.max(1, delayMillis));
         } catch (HostStoppedException e) {
             handleStop(e);
         }
     }
 
-    private void checkTime() {
-        long time = loop().time();
-        if (time < lastHostTime) {
+    private void checkHostClock() {
+        long hostMillis = loop().time();
+        if (hostMillis < lastHostMillis) {
             throw new AssertionError("the clock of %s ran backwards".formatted(name()));
         }
-        if (lastHostTime > 0 && time - lastHostTime > DECADE / 2) {
+        if (lastHostMillis > 0 && hostMillis - lastHostMillis > DECADE_MILLIS / 2) {
             throw new AssertionError("a system clock that is years ahead was adopted by " + name());
         }
-        lastHostTime = time;
+        lastHostMillis = hostMillis;
     }
 
     /// Restarts a host that was stopped by an injected fault. Any other error fails the
     /// simulation.
     private void handleStop(Exception e) {
         if (ownDisk != null && String.valueOf(e.getMessage()).contains("another cluster")) {
-            restartOn(ownDisk);
+            restartOnDisk(ownDisk);
             ownDisk = null;
             return;
         }
-        if (!isExpected(e)) {
+        if (!isInjectedFault(e)) {
             throw new AssertionError(
                     "%s stopped unexpectedly: %s".formatted(name(), e.getMessage()), e);
         }
@@ -202,74 +207,74 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     /// Returns whether an injected fault caused the error: a full disk, or a crash during a
     /// background write.
-    private static boolean isExpected(Throwable e) {
-        return e instanceof Crash
-                || SimulatedDisk.FULL.equals(e.getMessage())
-                || (e.getCause() != null && isExpected(e.getCause()));
+    private static boolean isInjectedFault(Throwable e) {
+        return e instanceof SimulatedCrash
+                || SimulatedDisk.DISK_FULL_MESSAGE.equals(e.getMessage())
+                || (e.getCause() != null && isInjectedFault(e.getCause()));
     }
 
     /// Moves the host's system clock by a random amount.
     void jumpClock() {
-        clock += schedule.random.nextLong(-3_600_000, 3_600_000);
-        isDecadeAhead = clock % 8 == 0;
+        clockOffsetMillis += scheduler.random.nextLong(-3_600_000, 3_600_000);
+        isClockDecadeAhead = clockOffsetMillis % 8 == 0;
     }
 
     /// Crashes the process, either now or during one of its next disk operations.
     void crashSoon() {
-        if (schedule.random.nextBoolean()) {
-            disk.crashAfter(schedule.random.nextInt(20));
+        if (scheduler.random.nextBoolean()) {
+            disk.crashAfterOperations(scheduler.random.nextInt(20));
         } else if (isUp()) {
             crash();
         }
     }
 
-    void inject(RecoveryFaults faults) {
-        recoveryFaults = faults;
+    void setRecoveryFaultInjector(RecoveryFaultInjector injector) {
+        recoveryFaultInjector = injector;
     }
 
     /// Restarts on a copy of another host's disk, and on its own once that has stopped it.
-    void useDiskOf(SimulatedHost other) {
+    void restartWithDiskOf(SimulatedHost otherHost) {
         ownDisk = disk.copy();
-        restartOn(other.disk.copy());
+        restartOnDisk(otherHost.disk.copy());
     }
 
     boolean hasForeignDisk() {
         return ownDisk != null;
     }
 
-    private void restartOn(SimulatedDisk newDisk) {
+    private void restartOnDisk(SimulatedDisk newDisk) {
         loop = null;
         disk = newDisk;
         crash();
     }
 
     void fillDisk() {
-        disk.fullAfter(schedule.random.nextInt(20));
+        disk.fillAfterWrites(scheduler.random.nextInt(20));
     }
 
     /// Cancels any scheduled disk faults.
-    void heal() {
-        disk.heal();
+    void cancelDiskFaults() {
+        disk.cancelFaults();
     }
 
     private void crash() {
         var crashedLoop = loop;
         loop = null;
-        generation++;
-        nextTurn = Long.MAX_VALUE;
-        disk = disk.afterCrash(schedule.random);
+        processGeneration++;
+        nextTurnAtMillis = Long.MAX_VALUE;
+        disk = disk.copyAfterCrash(scheduler.random);
         if (crashedLoop != null) {
             checkRecovery(crashedLoop);
         }
         network.disconnectAll(name());
-        schedule.afterRandomDelay(DOWNTIME_MILLIS, this::start);
+        scheduler.scheduleAfterRandomDelay(DOWNTIME_MILLIS, this::start);
     }
 
     /// Checks that recovering from the disk restores the state that the host had before the
     /// crash, apart from changes that had not yet been written.
     private void checkRecovery(HostLoop crashedLoop) {
         try {
-            if (!JournalCheck.isWhole(crashedLoop, setup, () -> journal(disk.copy()))) {
+            if (!JournalCheck.isWhole(crashedLoop, setup, () -> openJournal(disk.copy()))) {
                 throw new AssertionError("crash recovery did not restore the state of " + name());
             }
         } catch (IOException e) {
@@ -280,25 +285,25 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     @Override
     public void connected(HostName peer) {
-        deliver(running -> running.connected(peer));
+        deliverToLoop(runningLoop -> runningLoop.connected(peer));
     }
 
     @Override
     public void received(HostName source, byte[] frame) {
-        deliver(running -> running.received(source, frame));
+        deliverToLoop(runningLoop -> runningLoop.received(source, frame));
     }
 
-    private void deliver(Consumer<HostLoop> event) {
-        event.accept(loop());
-        turnAt(schedule.now() + schedule.random.nextLong(2));
+    private void deliverToLoop(Consumer<HostLoop> loopEvent) {
+        loopEvent.accept(loop());
+        scheduleTurnAt(scheduler.nowMillis() + scheduler.random.nextLong(2));
     }
 
     @Override
-    public void send(HostName to, byte[] frame) {
-        if (recoveryFaults != null) {
-            recoveryFaults.inject(setup, disk, this);
+    public void send(HostName recipient, byte[] frame) {
+        if (recoveryFaultInjector != null) {
+            recoveryFaultInjector.maybeCheckRecovery(setup, disk, this);
         }
-        network.send(name(), to, frame);
+        network.send(name(), recipient, frame);
     }
 
     @Override
@@ -311,10 +316,10 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     @Override
     public void wake() {
-        turnAt(schedule.now());
+        scheduleTurnAt(scheduler.nowMillis());
     }
 
     long diskBytes() {
-        return disk.size();
+        return disk.totalBytes();
     }
 }

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 /// partitions.
 final class SimulatedNetwork {
 
-    private static final long DELAY_MILLIS = 2;
+    private static final long MEAN_DELAY_MILLIS = 2;
     private static final long RECONNECT_MILLIS = 30;
 
     /// A server or client attached to the simulated network.
-    interface Port extends Transport.Listener {
+    interface Node extends Transport.Listener {
         HostName name();
 
         boolean isUp();
@@ -29,102 +29,103 @@ final class SimulatedNetwork {
     /// One direction of a connection.
     private static final class Channel {
         /// Incremented on each disconnection, to drop the frames in flight.
-        private int generation;
+        private int connectionGeneration;
 
-        private boolean up;
-        private long lastArrival;
+        private boolean isConnected;
+        private long lastArrivalMillis;
     }
 
-    private record Direction(HostName from, HostName to) {}
+    private record Direction(HostName sender, HostName recipient) {}
 
-    private final Schedule schedule;
+    private final EventScheduler scheduler;
     private final Predicate<HostName> isServer;
-    private final Map<HostName, Port> ports = new LinkedHashMap<>();
+    private final Map<HostName, Node> nodesByName = new LinkedHashMap<>();
     private final Map<Direction, Channel> channels = new LinkedHashMap<>();
-    private final Set<HostName> partitionSide = new HashSet<>();
+    private final Set<HostName> hostsOnOneSide = new HashSet<>();
     private Set<HostName> isolatedHosts = Set.of();
     private Faults faults;
 
-    SimulatedNetwork(Schedule schedule, Faults faults, Predicate<HostName> isServer) {
-        this.schedule = schedule;
+    SimulatedNetwork(EventScheduler scheduler, Faults faults, Predicate<HostName> isServer) {
+        this.scheduler = scheduler;
         this.faults = faults;
         this.isServer = isServer;
     }
 
-    void add(Port port) {
-        ports.put(port.name(), port);
+    void addNode(Node node) {
+        nodesByName.put(node.name(), node);
     }
 
-    private Channel channel(HostName from, HostName to) {
-        return channels.computeIfAbsent(new Direction(from, to), _ -> new Channel());
+    private Channel channel(HostName sender, HostName recipient) {
+        return channels.computeIfAbsent(new Direction(sender, recipient), _ -> new Channel());
     }
 
-    private Port port(HostName host) {
-        return Objects.requireNonNull(ports.get(host));
+    private Node nodeOf(HostName host) {
+        return Objects.requireNonNull(nodesByName.get(host));
     }
 
     private boolean isUp(HostName host) {
-        var port = ports.get(host);
-        return port != null && port.isUp();
+        var node = nodesByName.get(host);
+        return node != null && node.isUp();
     }
 
-    boolean canReach(HostName a, HostName b) {
-        return isUp(a)
-                && isUp(b)
-                && partitionSide.contains(a) == partitionSide.contains(b)
-                && !isolatedHosts.contains(a)
-                && !isolatedHosts.contains(b);
+    boolean canReach(HostName firstHost, HostName secondHost) {
+        return isUp(firstHost)
+                && isUp(secondHost)
+                && hostsOnOneSide.contains(firstHost) == hostsOnOneSide.contains(secondHost)
+                && !isolatedHosts.contains(firstHost)
+                && !isolatedHosts.contains(secondHost);
     }
 
     /// Connects two servers as soon as that is possible.
-    void connect(HostName a, HostName b) {
-        schedule.afterRandomDelay(
+    void connect(HostName firstHost, HostName secondHost) {
+        scheduler.scheduleAfterRandomDelay(
                 RECONNECT_MILLIS,
                 () -> {
-                    if (channel(a, b).up) {
+                    if (channel(firstHost, secondHost).isConnected) {
                         return;
                     }
-                    if (canReach(a, b)) {
-                        open(a, b);
-                        open(b, a);
+                    if (canReach(firstHost, secondHost)) {
+                        openChannel(firstHost, secondHost);
+                        openChannel(secondHost, firstHost);
                     } else {
-                        connect(a, b);
+                        connect(firstHost, secondHost);
                     }
                 });
     }
 
-    private void open(HostName from, HostName to) {
-        channel(from, to).up = true;
-        scheduleDelivery(from, port(to), false, receiver -> receiver.connected(from));
+    private void openChannel(HostName sender, HostName recipient) {
+        channel(sender, recipient).isConnected = true;
+        scheduleDelivery(sender, nodeOf(recipient), false, receiver -> receiver.connected(sender));
     }
 
     /// Breaks the connection between two servers, which then reconnect.
-    void disconnect(HostName a, HostName b) {
-        if (channel(a, b).up) {
-            for (var channel : List.of(channel(a, b), channel(b, a))) {
-                channel.generation++;
-                channel.up = false;
+    void disconnect(HostName firstHost, HostName secondHost) {
+        if (channel(firstHost, secondHost).isConnected) {
+            for (var channel :
+                    List.of(channel(firstHost, secondHost), channel(secondHost, firstHost))) {
+                channel.connectionGeneration++;
+                channel.isConnected = false;
             }
-            connect(a, b);
+            connect(firstHost, secondHost);
         }
     }
 
     /// Breaks all connections of a crashed server.
     void disconnectAll(HostName host) {
-        for (var other : ports.keySet()) {
-            if (!other.equals(host) && isServer.test(other)) {
-                disconnect(host, other);
+        for (var otherHost : nodesByName.keySet()) {
+            if (!otherHost.equals(host) && isServer.test(otherHost)) {
+                disconnect(host, otherHost);
             }
         }
     }
 
     /// Partitions the network between the given hosts and all others.
     void partition(Set<HostName> hosts) {
-        partitionSide.clear();
-        partitionSide.addAll(hosts);
+        hostsOnOneSide.clear();
+        hostsOnOneSide.addAll(hosts);
         for (var direction : List.copyOf(channels.keySet())) {
-            if (!canReach(direction.from, direction.to)) {
-                disconnect(direction.from, direction.to);
+            if (!canReach(direction.sender, direction.recipient)) {
+                disconnect(direction.sender, direction.recipient);
             }
         }
     }
@@ -132,44 +133,48 @@ final class SimulatedNetwork {
     /// Cuts these hosts off from all others until the next call, regardless of [#heal].
     void isolate(Set<HostName> hosts) {
         isolatedHosts = Set.copyOf(hosts);
-        partition(Set.copyOf(partitionSide));
+        partition(Set.copyOf(hostsOnOneSide));
     }
 
     /// Removes the partition and stops injecting faults.
     void heal() {
-        partitionSide.clear();
+        hostsOnOneSide.clear();
         faults = Faults.NONE;
     }
 
-    void send(HostName from, HostName to, byte[] frame) {
-        var port = ports.get(to);
-        if (port == null || schedule.chance(faults.loss())) {
+    void send(HostName sender, HostName recipient, byte[] frame) {
+        var node = nodesByName.get(recipient);
+        if (node == null || scheduler.occursWithChance(faults.loss())) {
             return;
         }
-        boolean servers = isServer.test(from) && isServer.test(to);
-        if (servers ? !channel(from, to).up : !canReach(from, to)) {
+        boolean isBetweenServers = isServer.test(sender) && isServer.test(recipient);
+        if (isBetweenServers
+                ? !channel(sender, recipient).isConnected
+                : !canReach(sender, recipient)) {
             return;
         }
-        scheduleDelivery(from, port, faults.disorder(), receiver -> receiver.received(from, frame));
-        if (schedule.chance(faults.repetition())) {
-            scheduleDelivery(from, port, true, receiver -> receiver.received(from, frame));
+        scheduleDelivery(
+                sender, node, faults.disorder(), receiver -> receiver.received(sender, frame));
+        if (scheduler.occursWithChance(faults.repetition())) {
+            scheduleDelivery(sender, node, true, receiver -> receiver.received(sender, frame));
         }
     }
 
     private void scheduleDelivery(
-            HostName from, Port to, boolean mayReorder, Consumer<Port> event) {
-        var channel = channel(from, to.name());
-        int generation = channel.generation;
-        long arrival = schedule.now() + schedule.random.nextLong(2 * DELAY_MILLIS + 1);
+            HostName sender, Node recipient, boolean mayReorder, Consumer<Node> deliveryEvent) {
+        var channel = channel(sender, recipient.name());
+        int connectionGeneration = channel.connectionGeneration;
+        long arrivalMillis =
+                scheduler.nowMillis() + scheduler.random.nextLong(2 * MEAN_DELAY_MILLIS + 1);
         if (!mayReorder) {
-            arrival = Math.max(arrival, channel.lastArrival);
-            channel.lastArrival = arrival;
+            arrivalMillis = Math.max(arrivalMillis, channel.lastArrivalMillis);
+            channel.lastArrivalMillis = arrivalMillis;
         }
-        schedule.after(
-                arrival - schedule.now(),
+        scheduler.scheduleAfter(
+                arrivalMillis - scheduler.nowMillis(),
                 () -> {
-                    if (channel.generation == generation && to.isUp()) {
-                        event.accept(to);
+                    if (channel.connectionGeneration == connectionGeneration && recipient.isUp()) {
+                        deliveryEvent.accept(recipient);
                     }
                 });
     }

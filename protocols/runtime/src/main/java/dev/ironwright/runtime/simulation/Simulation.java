@@ -35,13 +35,13 @@ public final class Simulation {
     private static final long FAULT_PERIOD_MILLIS = 3000;
     private static final long TIME_LIMIT_MILLIS = 300_000;
 
-    private final Schedule schedule;
+    private final EventScheduler scheduler;
     private final SimulatedNetwork network;
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Faults faults;
     private final long seed;
-    private boolean expectsForeignPeer;
+    private boolean expectsOtherClusterPeer;
 
     /// The cluster and workload to simulate.
     ///
@@ -69,47 +69,47 @@ public final class Simulation {
 
     /// Generates a simulated request from the client's index and the request's number.
     public interface Request {
-        byte[] of(int client, int number);
+        byte[] of(int clientIndex, int requestIndex);
     }
 
     /// Creates a simulation without starting it.
     public Simulation(long seed, Plan plan, Faults faults) {
         this.seed = seed;
         this.faults = faults;
-        schedule = new Schedule(new SplittableRandom(seed));
-        network = new SimulatedNetwork(schedule, faults, plan.servers::contains);
+        scheduler = new EventScheduler(new SplittableRandom(seed));
+        network = new SimulatedNetwork(scheduler, faults, plan.servers::contains);
         var options =
                 LoopOptions.defaults(this::failOnUnexpectedWarning)
                         .withBytesPerPeer(plan.bytesPerPeer);
         for (var name : plan.servers) {
             var setup = new HostSetup(plan.code, name, plan.servers, plan.parameters);
             hosts.add(
-                    new SimulatedHost(setup, schedule, network, faults.flaw(), options, plan.log));
+                    new SimulatedHost(setup, scheduler, network, faults.flaw(), options, plan.log));
         }
-        hosts.forEach(network::add);
-        IntStream.range(0, plan.clients.count).forEach(index -> addClient(plan, index));
+        hosts.forEach(network::addNode);
+        IntStream.range(0, plan.clients.count).forEach(clientIndex -> addClient(plan, clientIndex));
     }
 
-    private void failOnUnexpectedWarning(String report) {
-        if (report.startsWith("paused:")
-                || (expectsForeignPeer && report.contains("another cluster"))) {
+    private void failOnUnexpectedWarning(String warning) {
+        if (warning.startsWith("paused:")
+                || (expectsOtherClusterPeer && warning.contains("another cluster"))) {
             return;
         }
-        throw new AssertionError(report);
+        throw new AssertionError(warning);
     }
 
-    private void addClient(Plan plan, int index) {
-        var name = new HostName("client", index);
+    private void addClient(Plan plan, int clientIndex) {
+        var name = new HostName("client", clientIndex);
         var client =
                 new SimulatedClient(
                         name,
                         () -> ClientSession.open(plan.code, name, plan.servers, plan.parameters),
-                        schedule,
+                        scheduler,
                         network,
                         plan.clients,
                         !plan.code.expiresSessions());
         clients.add(client);
-        network.add(client);
+        network.addNode(client);
     }
 
     /// Injects faults for three simulated seconds. Then runs without faults until all servers
@@ -118,25 +118,25 @@ public final class Simulation {
     /// @throws AssertionError if a check fails; the message includes the seed
     public void run(Predicate<Simulation> stopCondition) {
         try {
-            begin();
-            while (schedule.now() < FAULT_PERIOD_MILLIS) {
-                schedule.step();
+            startHostsAndFaults();
+            while (scheduler.nowMillis() < FAULT_PERIOD_MILLIS) {
+                scheduler.runNextEvent();
             }
             network.heal();
-            hosts.forEach(SimulatedHost::heal);
-            while (!isDone() || !stopCondition.test(this)) {
-                if (schedule.now() > TIME_LIMIT_MILLIS) {
+            hosts.forEach(SimulatedHost::cancelDiskFaults);
+            while (!isWorkloadDone() || !stopCondition.test(this)) {
+                if (scheduler.nowMillis() > TIME_LIMIT_MILLIS) {
                     throw new AssertionError("the simulation did not finish within its time limit");
                 }
-                schedule.step();
+                scheduler.runNextEvent();
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "the simulation with seed %d failed at %d ms: %s"
-                            .formatted(seed, schedule.now(), e.getMessage()),
+                            .formatted(seed, scheduler.nowMillis(), e.getMessage()),
                     e);
         } finally {
-            hosts.forEach(SimulatedHost::closeLog);
+            hosts.forEach(SimulatedHost::closeStepLog);
         }
     }
 
@@ -145,42 +145,42 @@ public final class Simulation {
     ///
     /// @return the number of rejected recoveries
     public int runWithRecoveryFaults(Predicate<Simulation> stopCondition) {
-        var recoveryFaults = new RecoveryFaults(seed);
-        hosts.forEach(host -> host.inject(recoveryFaults));
+        var recoveryFaultInjector = new RecoveryFaultInjector(seed);
+        hosts.forEach(host -> host.setRecoveryFaultInjector(recoveryFaultInjector));
         run(stopCondition);
-        return recoveryFaults.rejections();
+        return recoveryFaultInjector.rejectedRecoveryCount();
     }
 
     /// Restarts one of at least three servers on its namesake's disk from another simulation,
     /// after both have run.
     ///
     /// @throws AssertionError unless only that server stops, and restarts on its own disk
-    public void restartWithDiskOf(Simulation other, int server) {
-        expectsForeignPeer = true;
-        var host = hosts.get(server);
-        host.useDiskOf(other.hosts.get(server));
-        long end = schedule.now() + TIME_LIMIT_MILLIS;
+    public void restartWithDiskOf(Simulation otherSimulation, int serverIndex) {
+        expectsOtherClusterPeer = true;
+        var host = hosts.get(serverIndex);
+        host.restartWithDiskOf(otherSimulation.hosts.get(serverIndex));
+        long deadlineMillis = scheduler.nowMillis() + TIME_LIMIT_MILLIS;
         while (host.hasForeignDisk() || !host.isUp()) {
-            if (schedule.now() > end) {
+            if (scheduler.nowMillis() > deadlineMillis) {
                 throw new AssertionError(
                         "a server kept running on another cluster's disk, with seed " + seed);
             }
-            schedule.step();
+            scheduler.runNextEvent();
         }
     }
 
     /// Schedules an outage of servers or clients. Call it before [#run].
     ///
-    /// @param start the simulated time in milliseconds at which they become unreachable
-    /// @param end the time at which they return
-    public void isolate(Set<HostName> names, long start, long end) {
-        schedule.after(start, () -> network.isolate(names));
-        schedule.after(end, () -> network.isolate(Set.of()));
+    /// @param startMillis the simulated time in milliseconds at which they become unreachable
+    /// @param endMillis the time at which they return
+    public void isolate(Set<HostName> isolatedHosts, long startMillis, long endMillis) {
+        scheduler.scheduleAfter(startMillis, () -> network.isolate(isolatedHosts));
+        scheduler.scheduleAfter(endMillis, () -> network.isolate(Set.of()));
     }
 
     /// Returns the simulated time in milliseconds.
     public long now() {
-        return schedule.now();
+        return scheduler.nowMillis();
     }
 
     /// Returns the size of the largest data directory, which includes the queues for peers.
@@ -191,14 +191,14 @@ public final class Simulation {
     /// Returns the number of clients that stopped because their sessions expired. The last request
     /// of each is missing from [#history], and may have been executed.
     public long expiredClients() {
-        return clients.stream().filter(SimulatedClient::hasExpired).count();
+        return clients.stream().filter(SimulatedClient::hasSessionExpired).count();
     }
 
-    private void begin() {
+    private void startHostsAndFaults() {
         hosts.forEach(SimulatedHost::start);
         for (var host : hosts) {
-            for (var other : hosts.subList(0, hosts.indexOf(host))) {
-                network.connect(host.name(), other.name());
+            for (var otherHost : hosts.subList(0, hosts.indexOf(host))) {
+                network.connect(host.name(), otherHost.name());
             }
         }
         clients.forEach(SimulatedClient::startRequest);
@@ -207,34 +207,34 @@ public final class Simulation {
         scheduleFault(faults.clockJumps(), () -> randomHost().jumpClock());
         scheduleFault(
                 faults.cuts(), () -> network.disconnect(randomHost().name(), randomHost().name()));
-        scheduleFault(faults.partitions(), this::partition);
+        scheduleFault(faults.partitions(), this::partitionRandomly);
     }
 
-    private void scheduleFault(long meanInterval, Runnable event) {
-        schedule.every(
-                meanInterval,
+    private void scheduleFault(long meanIntervalMillis, Runnable fault) {
+        scheduler.scheduleRepeating(
+                meanIntervalMillis,
                 () -> {
-                    if (schedule.now() < FAULT_PERIOD_MILLIS) {
-                        event.run();
+                    if (scheduler.nowMillis() < FAULT_PERIOD_MILLIS) {
+                        fault.run();
                     }
                 });
     }
 
     private SimulatedHost randomHost() {
-        return hosts.get(schedule.random.nextInt(hosts.size()));
+        return hosts.get(scheduler.random.nextInt(hosts.size()));
     }
 
-    private void partition() {
-        var partitionSide = new HashSet<HostName>();
+    private void partitionRandomly() {
+        var hostsOnOneSide = new HashSet<HostName>();
         for (var host : hosts) {
-            if (schedule.random.nextBoolean()) {
-                partitionSide.add(host.name());
+            if (scheduler.random.nextBoolean()) {
+                hostsOnOneSide.add(host.name());
             }
         }
-        network.partition(partitionSide);
+        network.partition(hostsOnOneSide);
     }
 
-    private boolean isDone() {
+    private boolean isWorkloadDone() {
         return clients.stream().allMatch(SimulatedClient::isDone)
                 && hosts.stream().allMatch(SimulatedHost::isUp);
     }

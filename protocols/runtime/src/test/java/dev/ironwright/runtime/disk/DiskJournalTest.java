@@ -66,7 +66,7 @@ class DiskJournalTest {
     }
 
     private Path journal(long number) {
-        return folder.resolve(Recovery.name(Recovery.JOURNAL, number));
+        return folder.resolve(JournalRecovery.dataFileName(JournalRecovery.JOURNAL_PREFIX, number));
     }
 
     @Test
@@ -81,7 +81,7 @@ class DiskJournalTest {
         write("one", "two", "three");
         try (var disk = FolderDisk.open(folder)) {
             // A crash during the third write leaves the mark at the second.
-            CommitMark.write(disk, Identity.read(disk, OWNER).incarnation(), 2);
+            CommitMark.write(disk, DirectoryIdentity.read(disk, OWNER).incarnation(), 2);
         }
         var file = Files.readAllBytes(journal(1));
         Files.write(journal(1), Arrays.copyOf(file, file.length - 2));
@@ -179,7 +179,8 @@ class DiskJournalTest {
             var _ = replay(journal);
             journal.snapshot(() -> "of one".getBytes(UTF_8));
         }
-        var snapshot = folder.resolve(Recovery.name(Recovery.SNAPSHOT, 2));
+        var snapshot =
+                folder.resolve(JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, 2));
         Files.write(snapshot, new byte[] {1}, StandardOpenOption.TRUNCATE_EXISTING);
         var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains(snapshot + ", offset "), refusal.getMessage());
@@ -208,7 +209,7 @@ class DiskJournalTest {
     @Test
     void ignoresATornCommitMark() throws IOException {
         write("one");
-        Files.write(folder.resolve(CommitMark.FILE), new byte[7]);
+        Files.write(folder.resolve(CommitMark.FILE_NAME), new byte[7]);
         assertEquals(List.of("one"), recover());
     }
 }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /// Classes are identified by their internal names, such as `java/util/Map$Entry`.
 public final class ClassFiles {
 
-    private static final Pattern DESCRIPTOR = Pattern.compile("L([^;<>()\\[:. ]+)[;<]");
+    private static final Pattern CLASS_DESCRIPTOR_PATTERN =
+            Pattern.compile("L([^;<>()\\[:. ]+)[;<]");
 
     private ClassFiles() {}
 
@@ -42,13 +43,13 @@ public final class ClassFiles {
     }
 
     /// Parses a class file; empty if the loader does not provide it.
-    public static Optional<ClassModel> parse(ClassLoader loader, String name) {
-        return read(loader, name).map(ClassFile.of()::parse);
+    public static Optional<ClassModel> parse(ClassLoader loader, String internalName) {
+        return read(loader, internalName).map(ClassFile.of()::parse);
     }
 
     /// Returns the bytes of a class file; empty if the loader does not provide it.
-    public static Optional<byte[]> read(ClassLoader loader, String name) {
-        try (var in = loader.getResourceAsStream(name + ".class")) {
+    public static Optional<byte[]> read(ClassLoader loader, String internalName) {
+        try (var in = loader.getResourceAsStream(internalName + ".class")) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,39 +61,40 @@ public final class ClassFiles {
     /// values of record components by reflection, so no instruction needs to name their types.
     ///
     /// A class that only an annotation names, such as the server code in `@Replicated`, is omitted.
-    public static SortedSet<String> dependencies(ClassModel file) {
-        var names = new TreeSet<String>();
-        for (var entry : file.constantPool()) {
-            if (entry instanceof ClassEntry type && !type.asInternalName().startsWith("[")) {
-                names.add(type.asInternalName());
+    public static SortedSet<String> dependencies(ClassModel classModel) {
+        var classNames = new TreeSet<String>();
+        for (var poolEntry : classModel.constantPool()) {
+            if (poolEntry instanceof ClassEntry type && !type.asInternalName().startsWith("[")) {
+                classNames.add(type.asInternalName());
             }
         }
-        for (var field : file.fields()) {
-            addNamesIn(field.fieldType(), names);
+        for (var field : classModel.fields()) {
+            addClassNamesIn(field.fieldType(), classNames);
             field.findAttribute(Attributes.signature())
-                    .ifPresent(generic -> addNamesIn(generic.signature(), names));
+                    .ifPresent(signatureAttribute ->
+                            addClassNamesIn(signatureAttribute.signature(), classNames));
         }
-        return names;
+        return classNames;
     }
 
     /// Returns the [#dependencies] and all other classes that a class file names, in descriptors,
     /// annotations, or string constants that look like descriptors.
     ///
     /// The code digests in stored checkpoints depend on this result and on its order.
-    public static SortedSet<String> references(ClassModel file) {
-        var names = dependencies(file);
-        for (var entry : file.constantPool()) {
-            if (entry instanceof Utf8Entry text) {
-                addNamesIn(text, names);
+    public static SortedSet<String> referencedClasses(ClassModel classModel) {
+        var classNames = dependencies(classModel);
+        for (var poolEntry : classModel.constantPool()) {
+            if (poolEntry instanceof Utf8Entry utf8Entry) {
+                addClassNamesIn(utf8Entry, classNames);
             }
         }
-        return names;
+        return classNames;
     }
 
-    private static void addNamesIn(Utf8Entry descriptor, SortedSet<String> names) {
-        DESCRIPTOR
+    private static void addClassNamesIn(Utf8Entry descriptor, SortedSet<String> classNames) {
+        CLASS_DESCRIPTOR_PATTERN
                 .matcher(descriptor.stringValue())
                 .results()
-                .forEach(match -> names.add(match.group(1)));
+                .forEach(match -> classNames.add(match.group(1)));
     }
 }

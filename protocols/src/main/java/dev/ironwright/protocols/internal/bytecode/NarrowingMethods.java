@@ -5,15 +5,15 @@ import java.util.List;
 /// The conversion methods of `Number` that can lose high bits.
 public final class NarrowingMethods {
 
-    private static final List<String> BY_WIDTH =
+    private static final List<String> METHODS_NARROWEST_FIRST =
             List.of("byteValue", "shortValue", "intValue", "longValue");
 
     private NarrowingMethods() {}
 
     /// Returns true if the method converts to a type that is narrower than its class.
-    public static boolean contains(String owner, String method) {
-        int narrower =
-                switch (owner) {
+    public static boolean isNarrowing(String ownerClassName, String methodName) {
+        int narrowerTypeCount =
+                switch (ownerClassName) {
                     case "java.lang.Short" -> 1;
                     case "java.lang.Integer" -> 2;
                     case "java.lang.Long", "java.util.concurrent.atomic.AtomicLong" -> 3;
@@ -25,6 +25,6 @@ public final class NarrowingMethods {
                             4;
                     default -> 0;
                 };
-        return BY_WIDTH.subList(0, narrower).contains(method);
+        return METHODS_NARROWEST_FIRST.subList(0, narrowerTypeCount).contains(methodName);
     }
 }

@@ -14,9 +14,10 @@ public final class OverflowingMethods {
     private OverflowingMethods() {}
 
     /// Returns the replacement for the integer overloads of a method.
-    public static Optional<Replacement> replacement(String owner, String name) {
+    public static Optional<Replacement> checkedReplacement(
+            String ownerClassName, String methodName) {
         return Optional.ofNullable(
-                switch (owner + "." + name) {
+                switch (ownerClassName + "." + methodName) {
                     case "java.lang.Integer.sum", "java.lang.Long.sum" ->
                             new Replacement(Math.class, "addExact");
                     case "java.lang.Math.abs" -> new Replacement(Math.class, "absExact");
@@ -24,7 +25,7 @@ public final class OverflowingMethods {
                             "java.util.stream.LongStream.sum",
                             "java.util.stream.Collectors.summingInt",
                             "java.util.stream.Collectors.summingLong" ->
-                            new Replacement(Exact.class, name);
+                            new Replacement(Exact.class, methodName);
                     default -> null;
                 });
     }

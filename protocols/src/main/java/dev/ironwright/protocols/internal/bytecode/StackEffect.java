@@ -30,7 +30,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
 /// The number of operand stack slots that a bytecode instruction pops and pushes.
-public record StackEffect(int popped, int pushed) {
+public record StackEffect(int poppedSlots, int pushedSlots) {
 
     private static final StackEffect NONE = new StackEffect(0, 0);
 
@@ -40,19 +40,20 @@ public record StackEffect(int popped, int pushed) {
 
     private static StackEffect of(Instruction instruction) {
         return switch (instruction) {
-            case LoadInstruction it -> new StackEffect(0, size(it.typeKind()));
-            case StoreInstruction it -> new StackEffect(size(it.typeKind()), 0);
-            case ConstantInstruction it -> new StackEffect(0, size(it.typeKind()));
-            case ConvertInstruction it -> new StackEffect(size(it.fromType()), size(it.toType()));
-            case ArrayLoadInstruction it -> new StackEffect(2, size(it.typeKind()));
-            case ArrayStoreInstruction it -> new StackEffect(2 + size(it.typeKind()), 0);
-            case ReturnInstruction it -> new StackEffect(size(it.typeKind()), 0);
+            case LoadInstruction it -> new StackEffect(0, slotCount(it.typeKind()));
+            case StoreInstruction it -> new StackEffect(slotCount(it.typeKind()), 0);
+            case ConstantInstruction it -> new StackEffect(0, slotCount(it.typeKind()));
+            case ConvertInstruction it ->
+                    new StackEffect(slotCount(it.fromType()), slotCount(it.toType()));
+            case ArrayLoadInstruction it -> new StackEffect(2, slotCount(it.typeKind()));
+            case ArrayStoreInstruction it -> new StackEffect(2 + slotCount(it.typeKind()), 0);
+            case ReturnInstruction it -> new StackEffect(slotCount(it.typeKind()), 0);
             case OperatorInstruction it -> ofOperator(it);
             case FieldInstruction it -> ofField(it);
             case InvokeInstruction it ->
-                    call(it.typeSymbol(), it.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
-            case InvokeDynamicInstruction it -> call(it.typeSymbol(), 0);
-            case StackInstruction it -> ofStack(it.opcode());
+                    ofCall(it.typeSymbol(), it.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
+            case InvokeDynamicInstruction it -> ofCall(it.typeSymbol(), 0);
+            case StackInstruction it -> ofStackInstruction(it.opcode());
             case BranchInstruction it -> ofBranch(it.opcode());
             case NewMultiArrayInstruction it -> new StackEffect(it.dimensions(), 1);
             case NewObjectInstruction _ -> new StackEffect(0, 1);
@@ -70,28 +71,28 @@ public record StackEffect(int popped, int pushed) {
     }
 
     private static StackEffect ofOperator(OperatorInstruction operator) {
-        int size = size(operator.typeKind());
+        int slotCount = slotCount(operator.typeKind());
         return switch (operator.opcode()) {
-            case INEG, LNEG, FNEG, DNEG -> new StackEffect(size, size);
+            case INEG, LNEG, FNEG, DNEG -> new StackEffect(slotCount, slotCount);
             case ARRAYLENGTH -> new StackEffect(1, 1);
-            case ISHL, ISHR, IUSHR, LSHL, LSHR, LUSHR -> new StackEffect(size + 1, size);
+            case ISHL, ISHR, IUSHR, LSHL, LSHR, LUSHR -> new StackEffect(slotCount + 1, slotCount);
             case LCMP, DCMPL, DCMPG -> new StackEffect(4, 1);
             case FCMPL, FCMPG -> new StackEffect(2, 1);
-            default -> new StackEffect(2 * size, size);
+            default -> new StackEffect(2 * slotCount, slotCount);
         };
     }
 
     private static StackEffect ofField(FieldInstruction field) {
-        int size = size(field.typeSymbol());
+        int slotCount = slotCount(field.typeSymbol());
         return switch (field.opcode()) {
-            case GETSTATIC -> new StackEffect(0, size);
-            case PUTSTATIC -> new StackEffect(size, 0);
-            case GETFIELD -> new StackEffect(1, size);
-            default -> new StackEffect(1 + size, 0);
+            case GETSTATIC -> new StackEffect(0, slotCount);
+            case PUTSTATIC -> new StackEffect(slotCount, 0);
+            case GETFIELD -> new StackEffect(1, slotCount);
+            default -> new StackEffect(1 + slotCount, 0);
         };
     }
 
-    private static StackEffect ofStack(Opcode opcode) {
+    private static StackEffect ofStackInstruction(Opcode opcode) {
         return switch (opcode) {
             case POP -> new StackEffect(1, 0);
             case POP2 -> new StackEffect(2, 0);
@@ -113,19 +114,19 @@ public record StackEffect(int popped, int pushed) {
         };
     }
 
-    private static StackEffect call(MethodTypeDesc type, int receiver) {
-        int popped = receiver;
+    private static StackEffect ofCall(MethodTypeDesc type, int receiverSlots) {
+        int poppedSlots = receiverSlots;
         for (var parameter : type.parameterList()) {
-            popped += size(parameter);
+            poppedSlots += slotCount(parameter);
         }
-        return new StackEffect(popped, size(type.returnType()));
+        return new StackEffect(poppedSlots, slotCount(type.returnType()));
     }
 
-    private static int size(ClassDesc type) {
-        return size(TypeKind.from(type));
+    private static int slotCount(ClassDesc type) {
+        return slotCount(TypeKind.from(type));
     }
 
-    private static int size(TypeKind kind) {
+    private static int slotCount(TypeKind kind) {
         return kind.slotSize();
     }
 }

@@ -14,9 +14,9 @@ final class SortingIterator<E> implements Iterator<E> {
 
     private final Collection<E> source;
     private final List<E> elements;
-    private final boolean sorts = !ValueOrder.HASH_ORDER.isBound();
-    private int next;
-    private int removed;
+    private final boolean shouldSort = !ValueOrder.HASH_ORDER.isBound();
+    private int nextIndex;
+    private int removedCount;
     private boolean canRemove;
 
     SortingIterator(Collection<E> source) {
@@ -26,7 +26,7 @@ final class SortingIterator<E> implements Iterator<E> {
 
     @Override
     public boolean hasNext() {
-        return next < elements.size();
+        return nextIndex < elements.size();
     }
 
     @Override
@@ -34,20 +34,20 @@ final class SortingIterator<E> implements Iterator<E> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        if (source.size() + removed != elements.size()) {
+        if (source.size() + removedCount != elements.size()) {
             throw new ConcurrentModificationException();
         }
-        if (sorts && next == 0) {
+        if (shouldSort && nextIndex == 0) {
             for (int i = 1; i < elements.size(); i++) {
                 if (ValueOrder.compare(elements.get(i), elements.getFirst()) < 0) {
                     Collections.swap(elements, 0, i);
                 }
             }
-        } else if (sorts && next == 1) {
+        } else if (shouldSort && nextIndex == 1) {
             elements.subList(1, elements.size()).sort(ValueOrder::compare);
         }
         canRemove = true;
-        return elements.get(next++);
+        return elements.get(nextIndex++);
     }
 
     @Override
@@ -55,8 +55,8 @@ final class SortingIterator<E> implements Iterator<E> {
         if (!canRemove) {
             throw new IllegalStateException("next() must precede remove()");
         }
-        source.remove(elements.get(next - 1));
+        source.remove(elements.get(nextIndex - 1));
         canRemove = false;
-        removed++;
+        removedCount++;
     }
 }

@@ -94,7 +94,7 @@ public class StableHashMap<K, V> extends HashMap<K, V> {
     }
 
     @Override
-    public void putAll(Map<? extends K, ? extends V> other) {
-        super.putAll(StableMap.unordered(other));
+    public void putAll(Map<? extends K, ? extends V> otherMap) {
+        super.putAll(StableMap.unordered(otherMap));
     }
 }

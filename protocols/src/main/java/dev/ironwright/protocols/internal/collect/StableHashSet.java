@@ -96,12 +96,12 @@ public class StableHashSet<E> extends HashSet<E> {
     }
 
     @Override
-    public boolean addAll(Collection<? extends E> other) {
-        return super.addAll(StableSet.unordered(other));
+    public boolean addAll(Collection<? extends E> otherCollection) {
+        return super.addAll(StableSet.unordered(otherCollection));
     }
 
     @Override
-    public boolean containsAll(Collection<?> other) {
-        return super.containsAll(StableSet.unordered(other));
+    public boolean containsAll(Collection<?> otherCollection) {
+        return super.containsAll(StableSet.unordered(otherCollection));
     }
 }

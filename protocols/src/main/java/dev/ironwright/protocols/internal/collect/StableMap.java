@@ -33,20 +33,20 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
     }
 
     /// Orders a map that never changes.
-    public static <K, V> Map<K, V> ordered(Map<K, V> immutable) {
-        return immutable.size() < 2 ? immutable : new StableMap<>(immutable, true);
+    public static <K, V> Map<K, V> ordered(Map<K, V> immutableMap) {
+        return immutableMap.size() < 2 ? immutableMap : new StableMap<>(immutableMap, true);
     }
 
-    static <K, V> Map<K, V> view(Map<K, V> mutable) {
-        return new StableMap<>(mutable, false);
+    static <K, V> Map<K, V> view(Map<K, V> mutableMap) {
+        return new StableMap<>(mutableMap, false);
     }
 
     /// Returns the entries without the cost of sorting them.
     public static <K, V> Map<K, V> unordered(Map<K, V> source) {
-        if (source instanceof StableMap<K, V> stable) {
-            return stable.map;
+        if (source instanceof StableMap<K, V> stableMap) {
+            return stableMap.map;
         }
-        return source instanceof StableHashMap<K, V> stable ? stable.inHashOrder() : source;
+        return source instanceof StableHashMap<K, V> stableMap ? stableMap.inHashOrder() : source;
     }
 
     @SafeVarargs
@@ -57,8 +57,8 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
 
     @SuppressWarnings("unchecked") // An immutable map is covariant.
     public static <K, V> Map<K, V> copyOf(Map<? extends K, ? extends V> source) {
-        return source instanceof StableMap<?, ?> stable && stable.immutable
-                ? (Map<K, V>) stable
+        return source instanceof StableMap<?, ?> stableMap && stableMap.immutable
+                ? (Map<K, V>) stableMap
                 : ordered(Map.copyOf(unordered(source)));
     }
 
@@ -69,61 +69,65 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(
-            Function<? super T, ? extends K> key, Function<? super T, ? extends V> value) {
+            Function<? super T, ? extends K> keyMapper,
+            Function<? super T, ? extends V> valueMapper) {
         return Collectors.collectingAndThen(
-                Collectors.<T, K, V>toMap(key, value), StableHashMap::new);
+                Collectors.<T, K, V>toMap(keyMapper, valueMapper), StableHashMap::new);
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(
-            Function<? super T, ? extends K> key,
-            Function<? super T, ? extends V> value,
-            BinaryOperator<V> merge) {
+            Function<? super T, ? extends K> keyMapper,
+            Function<? super T, ? extends V> valueMapper,
+            BinaryOperator<V> mergeFunction) {
         return Collectors.collectingAndThen(
-                Collectors.<T, K, V>toMap(key, value, merge), StableHashMap::new);
+                Collectors.<T, K, V>toMap(keyMapper, valueMapper, mergeFunction),
+                StableHashMap::new);
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
-            Function<? super T, ? extends K> key, Function<? super T, ? extends V> value) {
+            Function<? super T, ? extends K> keyMapper,
+            Function<? super T, ? extends V> valueMapper) {
         return Collectors.collectingAndThen(
-                Collectors.<T, K, V>toUnmodifiableMap(key, value), StableMap::ordered);
+                Collectors.<T, K, V>toUnmodifiableMap(keyMapper, valueMapper), StableMap::ordered);
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
-            Function<? super T, ? extends K> key,
-            Function<? super T, ? extends V> value,
-            BinaryOperator<V> merge) {
+            Function<? super T, ? extends K> keyMapper,
+            Function<? super T, ? extends V> valueMapper,
+            BinaryOperator<V> mergeFunction) {
         return Collectors.collectingAndThen(
-                Collectors.<T, K, V>toUnmodifiableMap(key, value, merge), StableMap::ordered);
+                Collectors.<T, K, V>toUnmodifiableMap(keyMapper, valueMapper, mergeFunction),
+                StableMap::ordered);
     }
 
     public static <T, K> Collector<T, ?, Map<K, List<T>>> groupingBy(
-            Function<? super T, ? extends K> key) {
-        return groupingBy(key, Collectors.toList());
+            Function<? super T, ? extends K> classifier) {
+        return groupingBy(classifier, Collectors.toList());
     }
 
     public static <T, K, A, D> Collector<T, ?, Map<K, D>> groupingBy(
-            Function<? super T, ? extends K> key, Collector<? super T, A, D> downstream) {
-        return Collectors.groupingBy(key, StableHashMap::new, downstream);
+            Function<? super T, ? extends K> classifier, Collector<? super T, A, D> downstream) {
+        return Collectors.groupingBy(classifier, StableHashMap::new, downstream);
     }
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        var view = entries;
-        if (view == null) {
-            view = new StableSet<>(map.entrySet(), immutable);
-            entries = view;
+        var entryView = entries;
+        if (entryView == null) {
+            entryView = new StableSet<>(map.entrySet(), immutable);
+            entries = entryView;
         }
-        return view;
+        return entryView;
     }
 
     @Override
     public Set<K> keySet() {
-        var view = keys;
-        if (view == null) {
-            view = new StableSet<>(map.keySet(), immutable);
-            keys = view;
+        var keyView = keys;
+        if (keyView == null) {
+            keyView = new StableSet<>(map.keySet(), immutable);
+            keys = keyView;
         }
-        return view;
+        return keyView;
     }
 
     @Override
@@ -153,7 +157,7 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return map.equals(other instanceof StableMap<?, ?> stable ? stable.map : other);
+        return map.equals(other instanceof StableMap<?, ?> stableMap ? stableMap.map : other);
     }
 
     @Override

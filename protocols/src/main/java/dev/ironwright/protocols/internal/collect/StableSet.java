@@ -26,9 +26,9 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     private final boolean immutable;
 
     /// Cached from the second traversal of an immutable set on. The first often stops early.
-    private transient volatile @Nullable List<E> sorted;
+    private transient volatile @Nullable List<E> sortedElements;
 
-    private transient boolean traversed;
+    private transient boolean wasTraversed;
 
     StableSet(Set<E> elements, boolean immutable) {
         this.elements = elements;
@@ -36,12 +36,12 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     }
 
     /// Orders a set that never changes.
-    public static <E> Set<E> ordered(Set<E> immutable) {
-        return immutable.size() < 2 ? immutable : new StableSet<>(immutable, true);
+    public static <E> Set<E> ordered(Set<E> immutableSet) {
+        return immutableSet.size() < 2 ? immutableSet : new StableSet<>(immutableSet, true);
     }
 
-    static <E> Set<E> view(Set<E> mutable) {
-        return new StableSet<>(mutable, false);
+    static <E> Set<E> view(Set<E> mutableSet) {
+        return new StableSet<>(mutableSet, false);
     }
 
     /// Returns the elements without the cost of sorting them.
@@ -94,8 +94,8 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     }
 
     public static <E> HashSet<E> newHashSet(Iterable<? extends E> elements) {
-        return elements instanceof Collection<? extends E> all
-                ? new StableHashSet<>(all)
+        return elements instanceof Collection<? extends E> collection
+                ? new StableHashSet<>(collection)
                 : newHashSet(elements.iterator());
     }
 
@@ -107,16 +107,16 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     @Override
     public Iterator<E> iterator() {
-        if (!immutable || !traversed) {
-            traversed = true;
+        if (!immutable || !wasTraversed) {
+            wasTraversed = true;
             return new SortingIterator<>(elements);
         }
-        var list = sorted;
-        if (list == null) {
-            list = List.copyOf(ValueOrder.sorted(elements));
-            sorted = list;
+        var sortedList = sortedElements;
+        if (sortedList == null) {
+            sortedList = List.copyOf(ValueOrder.sorted(elements));
+            sortedElements = sortedList;
         }
-        return list.iterator();
+        return sortedList.iterator();
     }
 
     @Override

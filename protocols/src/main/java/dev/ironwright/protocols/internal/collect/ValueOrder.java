@@ -21,13 +21,15 @@ public final class ValueOrder {
     /// runtime finds this field by name.
     public static final ScopedValue<Boolean> HASH_ORDER = ScopedValue.newInstance();
 
-    private static final ClassValue<List<Field>> FIELDS =
+    private static final ClassValue<List<Field>> FIELDS_BY_CLASS =
             new ClassValue<>() {
                 @Override
                 protected List<Field> computeValue(Class<?> type) {
                     var fields = new ArrayList<Field>();
-                    for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-                        for (var field : each.getDeclaredFields()) {
+                    for (Class<?> declaringClass = type;
+                            declaringClass != null;
+                            declaringClass = declaringClass.getSuperclass()) {
+                        for (var field : declaringClass.getDeclaredFields()) {
                             if (!Modifier.isStatic(field.getModifiers())
                                     && !field.isSynthetic()
                                     && field.trySetAccessible()) {
@@ -48,19 +50,19 @@ public final class ValueOrder {
 
     /// Returns true if the collection iterates in this order.
     public static boolean isSorted(Collection<?> values) {
-        Object previous = null;
+        Object previousValue = null;
         for (var value : values) {
-            if (compare(previous, value) > 0) {
+            if (compare(previousValue, value) > 0) {
                 return false;
             }
-            previous = value;
+            previousValue = value;
         }
         return true;
     }
 
     /// Returns the accessible instance fields of a class.
     public static List<Field> fields(Class<?> type) {
-        return FIELDS.get(type);
+        return FIELDS_BY_CLASS.get(type);
     }
 
     /// Reads an accessible field.
@@ -73,46 +75,54 @@ public final class ValueOrder {
     }
 
     static <T> List<T> sorted(Collection<T> values) {
-        var sorted = new ArrayList<>(values);
-        sorted.sort(ValueOrder::compare);
-        return sorted;
+        var sortedValues = new ArrayList<>(values);
+        sortedValues.sort(ValueOrder::compare);
+        return sortedValues;
     }
 
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
-    static int compare(@Nullable Object a, @Nullable Object b) {
-        if (a == b) {
+    static int compare(@Nullable Object left, @Nullable Object right) {
+        if (left == right) {
             return 0;
         }
-        if (a == null || b == null) {
-            return a == null ? -1 : 1;
+        if (left == null || right == null) {
+            return left == null ? -1 : 1;
         }
-        if (a.getClass() != b.getClass() && kind(a) != kind(b)) {
-            int byName = kind(a).getSimpleName().compareTo(kind(b).getSimpleName());
-            return byName != 0 ? byName : kind(a).getName().compareTo(kind(b).getName());
+        if (left.getClass() != right.getClass() && comparisonType(left) != comparisonType(right)) {
+            int typeNameOrder =
+                    comparisonType(left)
+                            .getSimpleName()
+                            .compareTo(comparisonType(right).getSimpleName());
+            return typeNameOrder != 0
+                    ? typeNameOrder
+                    : comparisonType(left).getName().compareTo(comparisonType(right).getName());
         }
-        if (a instanceof Record) {
-            return compareFields(a, b);
+        if (left instanceof Record) {
+            return compareFields(left, right);
         }
-        if (a instanceof Comparable<?>) {
-            return ((Comparable<Object>) a).compareTo(b);
+        if (left instanceof Comparable<?>) {
+            return ((Comparable<Object>) left).compareTo(right);
         }
-        if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
-            int byKey = compare(x.getKey(), y.getKey());
-            return byKey != 0 ? byKey : compare(x.getValue(), y.getValue());
+        if (left instanceof Map.Entry<?, ?> typedLeft
+                && right instanceof Map.Entry<?, ?> typedRight) {
+            int keyOrder = compare(typedLeft.getKey(), typedRight.getKey());
+            return keyOrder != 0 ? keyOrder : compare(typedLeft.getValue(), typedRight.getValue());
         }
-        if (a instanceof Optional<?> x && b instanceof Optional<?> y) {
-            return compare(x.orElse(null), y.orElse(null));
+        if (left instanceof Optional<?> typedLeft && right instanceof Optional<?> typedRight) {
+            return compare(typedLeft.orElse(null), typedRight.orElse(null));
         }
-        if (a instanceof Collection<?> || a instanceof Map<?, ?>) {
-            return Arrays.compare(elements(a), elements(b), ValueOrder::compare);
+        if (left instanceof Collection<?> || left instanceof Map<?, ?>) {
+            return Arrays.compare(
+                    orderedElements(left), orderedElements(right), ValueOrder::compare);
         }
         // Library classes may cache in their fields, so their text identifies them better.
-        return a.getClass().getName().startsWith("com.google.") || fields(a.getClass()).isEmpty()
-                ? a.toString().compareTo(b.toString())
-                : compareFields(a, b);
+        return left.getClass().getName().startsWith("com.google.")
+                        || fields(left.getClass()).isEmpty()
+                ? left.toString().compareTo(right.toString())
+                : compareFields(left, right);
     }
 
-    private static Class<?> kind(Object value) {
+    private static Class<?> comparisonType(Object value) {
         return switch (value) {
             case Record _ -> value.getClass();
             case Enum<?> constant -> constant.getDeclaringClass();
@@ -124,17 +134,17 @@ public final class ValueOrder {
         };
     }
 
-    private static Object[] elements(Object container) {
+    private static Object[] orderedElements(Object container) {
         Collection<?> values =
                 container instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) container;
         return values instanceof List<?> ? values.toArray() : sorted(values).toArray();
     }
 
-    private static int compareFields(Object a, Object b) {
-        for (var field : fields(a.getClass())) {
-            int order = compare(read(field, a), read(field, b));
-            if (order != 0) {
-                return order;
+    private static int compareFields(Object left, Object right) {
+        for (var field : fields(left.getClass())) {
+            int fieldOrder = compare(read(field, left), read(field, right));
+            if (fieldOrder != 0) {
+                return fieldOrder;
             }
         }
         return 0;

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -29,99 +29,105 @@ import java.util.stream.Collectors;
 /// One host in the host view: its picture, its status, and buttons for the most common
 /// interventions. A click elsewhere opens its menu.
 final class HostCard extends VBox {
-    private static final int MAX_BUTTONS = 3;
+    private static final int MAX_ACTION_BUTTONS = 3;
 
-    private final HostControls model;
+    private final HostControls hostControls;
     private final HostMenus menus;
-    private final Interventions interventions;
+    private final UserInterventions interventions;
 
     /// @param tookLastStep whether the host took the last step
     HostCard(
-            HostControls model,
-            HostScene.Card card,
-            Interventions interventions,
-            ShapeNodes shapes,
+            HostControls hostControls,
+            HostViewContent.CardContent card,
+            UserInterventions interventions,
+            ShapeNodeFactory shapeNodeFactory,
             boolean tookLastStep) {
-        this.model = model;
+        this.hostControls = hostControls;
         this.interventions = interventions;
-        menus = new HostMenus(model);
+        menus = new HostMenus(hostControls);
         setId("host-" + card.name());
         getStyleClass().add("host-card");
         setMinWidth(0);
-        var picture = shapes.node(card.picture());
-        picture.getStyleClass().add("host-picture");
-        var status = status(card);
+        var pictureNode = shapeNodeFactory.createNode(card.picture());
+        pictureNode.getStyleClass().add("host-picture");
+        var statusLabels = statusLabels(card);
         // The buttons come first, so that they do not move when the picture grows.
-        var controls = new VBox(buttons(card));
-        if (!status.isEmpty()) {
-            var label = new Label(String.join(", ", status));
-            label.getStyleClass().add("host-status");
-            label.setMaxWidth(Double.MAX_VALUE);
-            controls.getChildren().add(label);
+        var controlsBox = new VBox(createActionButtons(card));
+        if (!statusLabels.isEmpty()) {
+            var statusLabel = new Label(String.join(", ", statusLabels));
+            statusLabel.getStyleClass().add("host-status");
+            statusLabel.setMaxWidth(Double.MAX_VALUE);
+            controlsBox.getChildren().add(statusLabel);
         }
-        if (model.allowsSteps()) {
-            controls.getStyleClass().add("host-controls");
+        if (hostControls.allowsSteps()) {
+            controlsBox.getStyleClass().add("host-controls");
         }
-        getChildren().addAll(header(card, tookLastStep), controls, picture);
+        getChildren().addAll(createHeader(card, tookLastStep), controlsBox, pictureNode);
         pseudoClassStateChanged(PseudoClass.getPseudoClass("acted"), tookLastStep);
         pseudoClassStateChanged(
-                PseudoClass.getPseudoClass("isolated"), status.contains("ISOLATED"));
+                PseudoClass.getPseudoClass("isolated"), statusLabels.contains("ISOLATED"));
         pseudoClassStateChanged(
                 PseudoClass.getPseudoClass("stopped"),
-                status.contains("STOPPED") || card.crashed());
+                statusLabels.contains("STOPPED") || card.isCrashed());
         setAccessibleRole(AccessibleRole.BUTTON);
         setAccessibleText(
                 String.join(
                         " ",
                         card.name(),
-                        String.join(" ", status),
-                        ShapeNodes.text(card.picture())));
+                        String.join(" ", statusLabels),
+                        ShapeNodeFactory.labelText(card.picture())));
         setFocusTraversable(true);
         setOnMouseClicked(event ->
-                menus.ofCard(card, interventions)
+                menus.menuForCard(card, interventions)
                         .show(getScene().getWindow(), event.getScreenX(), event.getScreenY()));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER && isFocused()) {
-                menus.ofCard(card, interventions).show(this, Side.BOTTOM, 0, 0);
+                menus.menuForCard(card, interventions).show(this, Side.BOTTOM, 0, 0);
             }
         });
     }
 
-    private List<String> status(HostScene.Card card) {
-        var status = new ArrayList<String>();
-        if (card.crashed()) {
-            status.add("CRASHED");
+    private List<String> statusLabels(HostViewContent.CardContent card) {
+        var statusLabels = new ArrayList<String>();
+        if (card.isCrashed()) {
+            statusLabels.add("CRASHED");
         }
-        card.host().filter(interventions.stopped()::contains).ifPresent(_ -> status.add("STOPPED"));
         card.host()
-                .filter(interventions.isolated()::contains)
-                .ifPresent(_ -> status.add("ISOLATED"));
-        return status;
+                .filter(interventions.stoppedHosts()::contains)
+                .ifPresent(_ -> statusLabels.add("STOPPED"));
+        card.host()
+                .filter(interventions.isolatedHosts()::contains)
+                .ifPresent(_ -> statusLabels.add("ISOLATED"));
+        return statusLabels;
     }
 
-    private HBox header(HostScene.Card card, boolean tookLastStep) {
-        var name = new Label(card.name());
-        name.getStyleClass().addAll("host-name", "lane-" + Math.floorMod(card.role(), 6));
-        name.setUnderline(tookLastStep);
-        name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        var header = new HBox(name, Panes.spacer());
+    private HBox createHeader(HostViewContent.CardContent card, boolean tookLastStep) {
+        var nameLabel = new Label(card.name());
+        nameLabel.getStyleClass().addAll("host-name", "lane-" + Math.floorMod(card.roleIndex(), 6));
+        nameLabel.setUnderline(tookLastStep);
+        nameLabel.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        var header = new HBox(nameLabel, Panes.spacer());
         header.setAlignment(Pos.CENTER_LEFT);
         card.host()
-                .filter(_ -> model.allowsSteps())
+                .filter(_ -> hostControls.allowsSteps())
                 .ifPresent(host -> {
-                    boolean isIsolated = interventions.isolated().contains(host);
+                    boolean isIsolated = interventions.isolatedHosts().contains(host);
                     var isolateButton =
-                            Buttons.icon(
+                            Buttons.iconButton(
                                     isIsolated ? Feather.WIFI : Feather.WIFI_OFF,
                                     (isIsolated ? "Reconnect " : "Isolate ") + host,
-                                    () -> model.intervene(it -> it.withIsolationToggled(host)));
+                                    () ->
+                                            hostControls.updateInterventions(
+                                                    it -> it.withIsolationToggled(host)));
                     isolateButton.getStyleClass().add("host-isolate");
-                    boolean isStopped = interventions.stopped().contains(host);
+                    boolean isStopped = interventions.stoppedHosts().contains(host);
                     var stopButton =
-                            Buttons.icon(
+                            Buttons.iconButton(
                                     isStopped ? Feather.PLAY : Feather.POWER,
                                     (isStopped ? "Resume " : "Stop ") + host,
-                                    () -> model.intervene(it -> it.withStopToggled(host)));
+                                    () ->
+                                            hostControls.updateInterventions(
+                                                    it -> it.withStopToggled(host)));
                     stopButton.getStyleClass().add("host-stop");
                     header.getChildren().addAll(isolateButton, stopButton);
                 });
@@ -129,38 +135,48 @@ final class HostCard extends VBox {
     }
 
     /// Creates the buttons that fire the host's timeout and run its user-triggered actions.
-    private FlowPane buttons(HostScene.Card card) {
-        var steps = model.allowsSteps() ? menus.steps(card) : List.<Choice.Step>of();
-        var buttons = new FlowPane(4, 3);
-        if (steps.stream().anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
+    private FlowPane createActionButtons(HostViewContent.CardContent card) {
+        var steps =
+                hostControls.allowsSteps()
+                        ? menus.enabledSteps(card)
+                        : List.<ActionListRow.StepEntry>of();
+        var buttonPane = new FlowPane(4, 3);
+        if (steps.stream().anyMatch(it -> it.enabledStep().trigger() == Trigger.TIMEOUT)) {
             var host = card.host();
             host.ifPresent(it ->
-                    buttons.getChildren()
-                            .add(button("Timeout", "host-timeout", _ -> model.fireTimeout(it))));
+                    buttonPane
+                            .getChildren()
+                            .add(
+                                    createButton(
+                                            "Timeout",
+                                            "host-timeout",
+                                            _ -> hostControls.fireTimeout(it))));
         }
         steps.stream()
-                .filter(it -> it.offer().trigger() == Trigger.MANUAL)
+                .filter(it -> it.enabledStep().trigger() == Trigger.MANUAL)
                 .collect(
                         Collectors.groupingBy(
-                                HostCard::name, LinkedHashMap::new, Collectors.toList()))
+                                HostCard::actionName, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .limit(MAX_BUTTONS)
-                .forEach(each ->
-                        buttons.getChildren()
+                .limit(MAX_ACTION_BUTTONS)
+                .forEach(stepsOfAction ->
+                        buttonPane
+                                .getChildren()
                                 .add(
-                                        button(
-                                                each.getKey(),
-                                                "action-" + each.getKey(),
+                                        createButton(
+                                                stepsOfAction.getKey(),
+                                                "action-" + stepsOfAction.getKey(),
                                                 button ->
                                                         takeStepOrShowMenu(
-                                                                each.getValue(), button))));
-        return buttons;
+                                                                stepsOfAction.getValue(),
+                                                                button))));
+        return buttonPane;
     }
 
-    private static String name(Choice.Step step) {
-        return step.transition().step() instanceof Step.Environmental it
-                ? it.getClass().getSimpleName()
+    private static String actionName(ActionListRow.StepEntry step) {
+        return step.transition().step() instanceof Step.Environmental environmentStep
+                ? environmentStep.getClass().getSimpleName()
                 : step.title().replaceFirst("(?s)\\(.*", "");
     }
 
@@ -169,22 +185,27 @@ final class HostCard extends VBox {
     ///
     /// The same step may be listed twice, once within the model's bounds and once beyond them.
     /// In that case no menu is shown, and the version that sends more packets is taken.
-    private void takeStepOrShowMenu(List<Choice.Step> steps, Button button) {
-        var first = steps.getFirst();
-        var last = steps.getLast();
+    private void takeStepOrShowMenu(List<ActionListRow.StepEntry> steps, Button button) {
+        var firstStep = steps.getFirst();
+        var lastStep = steps.getLast();
         if (steps.size() == 1) {
-            model.choices().take(first);
+            hostControls.actionList().takeStep(firstStep);
         } else if (steps.size() == 2
-                && first.offer().outOfBounds() != last.offer().outOfBounds()
-                && first.title().equals(last.title())) {
-            model.choices()
-                    .take(last.offer().sent().size() > first.offer().sent().size() ? last : first);
+                && firstStep.enabledStep().outOfBounds() != lastStep.enabledStep().outOfBounds()
+                && firstStep.title().equals(lastStep.title())) {
+            hostControls
+                    .actionList()
+                    .takeStep(
+                            lastStep.enabledStep().sentPackets().size()
+                                            > firstStep.enabledStep().sentPackets().size()
+                                    ? lastStep
+                                    : firstStep);
         } else {
-            menus.ofSteps(steps).show(button, Side.BOTTOM, 0, 0);
+            menus.menuForSteps(steps).show(button, Side.BOTTOM, 0, 0);
         }
     }
 
-    private static Button button(String text, String styleClass, Consumer<Button> action) {
+    private static Button createButton(String text, String styleClass, Consumer<Button> action) {
         var button = new Button(text);
         button.setMnemonicParsing(false);
         button.getStyleClass().addAll("host-action", styleClass);

@@ -3,28 +3,28 @@ package dev.ironwright.workbench.explore.hosts;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.function.UnaryOperator;
 
 /// The part of an exploration that the host view reads and controls.
 public interface HostControls {
-    ChoicesViewModel choices();
+    ActionListViewModel actionList();
 
     /// Returns the node of the current state. An exploration must be open.
-    ExplorationNode current();
+    ExplorationNode currentNode();
 
     /// Returns true unless an open quiz question blocks steps and interventions.
     boolean allowsSteps();
 
-    void take(Trace.Transition step);
+    void takeStep(Trace.Transition step);
 
     void fireTimeout(HostId host);
 
     /// Changes the interventions from the current state on. The change can be undone.
-    void intervene(UnaryOperator<Interventions> change);
+    void updateInterventions(UnaryOperator<UserInterventions> interventionUpdate);
 
     /// Drops a packet by the model's own step if it has one, and otherwise by withholding it.
-    void drop(Packet<?> packet);
+    void dropPacket(Packet<?> packet);
 }

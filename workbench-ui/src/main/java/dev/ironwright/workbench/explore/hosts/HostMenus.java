@@ -5,7 +5,7 @@ import com.google.common.base.Ascii;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -15,162 +15,184 @@ import javafx.scene.control.SeparatorMenuItem;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds the menus of the host view, which list what a host or packet can do and why it cannot do more.
-record HostMenus(HostControls model) {
-    private static final int MAX_ITEMS = 14;
-    private static final int MAX_LENGTH = 90;
+/// Builds the menus of the host view, which list what a host or packet can do and why it cannot
+/// do more.
+record HostMenus(HostControls hostControls) {
+    private static final int MAX_ITEMS_PER_GROUP = 14;
+    private static final int MAX_LABEL_LENGTH = 90;
 
     /// Returns the enabled steps of a card's host.
-    List<Choice.Step> steps(HostScene.Card card) {
-        return model.choices().unfilteredRows().stream()
-                .filter(Choice.Step.class::isInstance)
-                .map(Choice.Step.class::cast)
+    List<ActionListRow.StepEntry> enabledSteps(HostViewContent.CardContent card) {
+        return hostControls.actionList().unfilteredRows().stream()
+                .filter(ActionListRow.StepEntry.class::isInstance)
+                .map(ActionListRow.StepEntry.class::cast)
                 .filter(it ->
                         card.host().isPresent()
-                                ? it.offer().host().equals(card.host())
-                                : it.host().equals(HostScene.SHARED))
+                                ? it.enabledStep().actingHost().equals(card.host())
+                                : it.hostName().equals(HostViewContent.SHARED_CARD_NAME))
                 .toList();
     }
 
-    ContextMenu ofCard(HostScene.Card card, Interventions interventions) {
-        var controls = new ArrayList<MenuItem>();
+    ContextMenu menuForCard(HostViewContent.CardContent card, UserInterventions interventions) {
+        var controlItems = new ArrayList<MenuItem>();
         card.host()
                 .ifPresent(host -> {
-                    controls.add(
-                            item(
-                                    interventions.stopped().contains(host) ? "Resume" : "Stop",
-                                    () -> model.intervene(it -> it.withStopToggled(host))));
-                    controls.add(
-                            item(
-                                    interventions.isolated().contains(host)
+                    controlItems.add(
+                            createMenuItem(
+                                    interventions.stoppedHosts().contains(host) ? "Resume" : "Stop",
+                                    () ->
+                                            hostControls.updateInterventions(
+                                                    it -> it.withStopToggled(host))));
+                    controlItems.add(
+                            createMenuItem(
+                                    interventions.isolatedHosts().contains(host)
                                             ? "Reconnect"
                                             : "Isolate",
-                                    () -> model.intervene(it -> it.withIsolationToggled(host))));
-                    if (steps(card).stream()
-                            .anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
-                        controls.add(item("Fire timeout", () -> model.fireTimeout(host)));
+                                    () ->
+                                            hostControls.updateInterventions(
+                                                    it -> it.withIsolationToggled(host))));
+                    if (enabledSteps(card).stream()
+                            .anyMatch(it -> it.enabledStep().trigger() == Trigger.TIMEOUT)) {
+                        controlItems.add(
+                                createMenuItem(
+                                        "Fire timeout", () -> hostControls.fireTimeout(host)));
                     }
-                    if (interventions.dropped().stream()
+                    if (interventions.droppedPackets().stream()
                             .anyMatch(packet -> packet.destination().equals(host))) {
-                        controls.add(
-                                item(
+                        controlItems.add(
+                                createMenuItem(
                                         "Restore dropped packets",
                                         () ->
-                                                model.intervene(it ->
-                                                        it.withRestored(packet ->
+                                                hostControls.updateInterventions(it ->
+                                                        it.withRestoredPackets(packet ->
                                                                 packet.destination()
                                                                         .equals(host)))));
                     }
                 });
-        var disabled =
-                model.choices().unfilteredRows().stream()
-                        .filter(Choice.DisabledAction.class::isInstance)
-                        .map(Choice.DisabledAction.class::cast)
-                        .filter(it -> it.host().equals(card.name()) && it.packets().isEmpty())
-                        .map(it -> disabledItem(it.title() + ": " + it.reason()))
+        var disabledItems =
+                hostControls.actionList().unfilteredRows().stream()
+                        .filter(ActionListRow.DisabledAction.class::isInstance)
+                        .map(ActionListRow.DisabledAction.class::cast)
+                        .filter(it ->
+                                it.hostName().equals(card.name())
+                                        && it.rejectedPacketsText().isEmpty())
+                        .map(it -> disabledItem(it.title() + ": " + it.disabledReason()))
                         .toList();
-        return menu(List.of(controls, items(steps(card)), disabled));
+        return createMenu(List.of(controlItems, stepItems(enabledSteps(card)), disabledItems));
     }
 
-    ContextMenu ofSteps(List<Choice.Step> steps) {
-        return menu(List.of(items(steps)));
+    ContextMenu menuForSteps(List<ActionListRow.StepEntry> steps) {
+        return createMenu(List.of(stepItems(steps)));
     }
 
     /// Returns one submenu for each packet.
-    ContextMenu ofPackets(List<AvailableSteps.PendingPacket> packetsInFlight) {
-        var packets = new ArrayList<MenuItem>();
-        for (var inFlight : packetsInFlight) {
-            var submenu = new Menu(truncate(describe(inFlight)));
+    ContextMenu menuForPackets(List<AvailableSteps.PendingPacket> packetsInFlight) {
+        var packetSubmenus = new ArrayList<MenuItem>();
+        for (var pendingPacket : packetsInFlight) {
+            var submenu = new Menu(truncate(describePacket(pendingPacket)));
             submenu.setMnemonicParsing(false);
-            submenu.getItems().setAll(packetItems(inFlight));
-            packets.add(submenu);
+            submenu.getItems().setAll(packetItems(pendingPacket));
+            packetSubmenus.add(submenu);
         }
-        var menu = menu(List.of());
-        menu.getItems().setAll(packets);
+        var menu = createMenu(List.of());
+        menu.getItems().setAll(packetSubmenus);
         return menu;
     }
 
-    ContextMenu ofPacket(AvailableSteps.PendingPacket inFlight) {
-        return menu(List.of(List.of(disabledItem(describe(inFlight))), packetItems(inFlight)));
+    ContextMenu menuForPacket(AvailableSteps.PendingPacket pendingPacket) {
+        return createMenu(
+                List.of(
+                        List.of(disabledItem(describePacket(pendingPacket))),
+                        packetItems(pendingPacket)));
     }
 
-    static String describe(AvailableSteps.PendingPacket inFlight) {
-        var packet = inFlight.packet();
+    static String describePacket(AvailableSteps.PendingPacket pendingPacket) {
+        var packet = pendingPacket.packet();
         return "%s → %s: %s"
-                .formatted(packet.source(), packet.destination(), ValueText.call(packet.message()));
+                .formatted(
+                        packet.source(),
+                        packet.destination(),
+                        ValueText.formatAsCall(packet.message()));
     }
 
-    private List<MenuItem> packetItems(AvailableSteps.PendingPacket inFlight) {
-        var items =
+    private List<MenuItem> packetItems(AvailableSteps.PendingPacket pendingPacket) {
+        var menuItems =
                 new ArrayList<>(
-                        items(
-                                model.choices().unfilteredRows().stream()
+                        stepItems(
+                                hostControls.actionList().unfilteredRows().stream()
                                         .filter(it ->
-                                                it instanceof Choice.Step step
-                                                        && inFlight.deliveries()
-                                                                .contains(step.offer()))
-                                        .map(Choice.Step.class::cast)
+                                                it instanceof ActionListRow.StepEntry step
+                                                        && pendingPacket
+                                                                .deliverySteps()
+                                                                .contains(step.enabledStep()))
+                                        .map(ActionListRow.StepEntry.class::cast)
                                         .toList()));
-        if (items.isEmpty()) {
-            var reason =
-                    model.choices().packets().get().stream()
+        if (menuItems.isEmpty()) {
+            var blockReason =
+                    hostControls.actionList().packetRows().get().stream()
                             .filter(it ->
-                                    it.packet().equals(inFlight.packet())
+                                    it.packet().equals(pendingPacket.packet())
                                             && !it.blockReason().isEmpty())
                             .map(PacketRow::blockReason)
                             .findFirst();
-            items.add(
-                    disabledItem("Cannot be delivered: " + reason.orElse(inFlight.blockReason())));
+            menuItems.add(
+                    disabledItem(
+                            "Cannot be delivered: "
+                                    + blockReason.orElse(pendingPacket.blockReason())));
         }
-        items.add(item("Drop", () -> model.drop(inFlight.packet())));
-        return items;
+        menuItems.add(
+                createMenuItem("Drop", () -> hostControls.dropPacket(pendingPacket.packet())));
+        return menuItems;
     }
 
-    private List<MenuItem> items(List<Choice.Step> steps) {
+    private List<MenuItem> stepItems(List<ActionListRow.StepEntry> steps) {
         return steps.stream()
                 .map(step -> {
-                    var detail =
-                            step.ambiguous()
-                                    ? step.effect()
-                                    : step.detail().lines().findFirst().orElse("");
-                    return item(step.title() + "   " + detail, () -> model.choices().take(step));
+                    var stepDetail =
+                            step.isAmbiguous()
+                                    ? step.effectSummary()
+                                    : step.messageDetail().lines().findFirst().orElse("");
+                    return createMenuItem(
+                            step.title() + "   " + stepDetail,
+                            () -> hostControls.actionList().takeStep(step));
                 })
                 .toList();
     }
 
-    private static ContextMenu menu(List<List<MenuItem>> groups) {
+    private static ContextMenu createMenu(List<List<MenuItem>> itemGroups) {
         var menu = new ContextMenu();
         menu.setId("host-menu");
-        for (var group : groups) {
-            if (!group.isEmpty() && !menu.getItems().isEmpty()) {
+        for (var itemGroup : itemGroups) {
+            if (!itemGroup.isEmpty() && !menu.getItems().isEmpty()) {
                 menu.getItems().add(new SeparatorMenuItem());
             }
-            menu.getItems().addAll(group.stream().limit(MAX_ITEMS).toList());
-            if (group.size() > MAX_ITEMS) {
+            menu.getItems().addAll(itemGroup.stream().limit(MAX_ITEMS_PER_GROUP).toList());
+            if (itemGroup.size() > MAX_ITEMS_PER_GROUP) {
                 menu.getItems()
                         .add(
                                 disabledItem(
                                         "%d more are listed under Actions"
-                                                .formatted(group.size() - MAX_ITEMS)));
+                                                .formatted(
+                                                        itemGroup.size() - MAX_ITEMS_PER_GROUP)));
             }
         }
         return menu;
     }
 
-    private static MenuItem item(String text, Runnable action) {
-        var item = new MenuItem(truncate(text));
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> action.run());
-        return item;
+    private static MenuItem createMenuItem(String text, Runnable action) {
+        var menuItem = new MenuItem(truncate(text));
+        menuItem.setMnemonicParsing(false);
+        menuItem.setOnAction(_ -> action.run());
+        return menuItem;
     }
 
     private static MenuItem disabledItem(String text) {
-        var item = item(text, () -> {});
-        item.setDisable(true);
-        return item;
+        var menuItem = createMenuItem(text, () -> {});
+        menuItem.setDisable(true);
+        return menuItem;
     }
 
     private static String truncate(String text) {
-        return Ascii.truncate(text.strip(), MAX_LENGTH, "…");
+        return Ascii.truncate(text.strip(), MAX_LABEL_LENGTH, "…");
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore.hosts;
 
-import dev.ironwright.workbench.explore.steps.Offer;
+import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.InvalidationListener;
@@ -21,47 +21,53 @@ import java.util.stream.Stream;
 public final class HostsView extends ScrollPane {
     private static final double MIN_CARD_WIDTH = 124;
     private static final double MAX_CARD_WIDTH = 340;
-    private static final double GAP = 8;
+    private static final double CARD_GAP = 8;
 
-    private final HostControls model;
+    private final HostControls hostControls;
     private final ObservableValue<Palette> palette;
     private final GridPane grid = new GridPane();
 
-    public HostsView(HostControls model, ObservableValue<Palette> palette) {
-        this.model = model;
+    public HostsView(HostControls hostControls, ObservableValue<Palette> palette) {
+        this.hostControls = hostControls;
         this.palette = palette;
         getStyleClass().add("hosts");
         setFitToWidth(true);
         grid.getStyleClass().add("hosts-grid");
-        grid.setHgap(GAP);
+        grid.setHgap(CARD_GAP);
         grid.setAlignment(Pos.TOP_CENTER);
         setContent(grid);
         // The buttons and interventions can change while the scene stays equal.
-        model.choices().sceneProperty().addListener((InvalidationListener) _ -> show());
-        show();
-        palette.subscribe((_, _) -> show());
+        hostControls
+                .actionList()
+                .hostViewContentProperty()
+                .addListener((InvalidationListener) _ -> showHosts());
+        showHosts();
+        palette.subscribe((_, _) -> showHosts());
     }
 
-    private void show() {
+    private void showHosts() {
         var focusOwner = getScene() == null ? null : getScene().getFocusOwner();
         boolean hadFocus =
                 Stream.iterate(focusOwner, Objects::nonNull, Node::getParent)
                         .anyMatch(grid::equals);
         grid.getChildren().clear();
         grid.getColumnConstraints().clear();
-        model.choices().sceneProperty().get().ifPresent(this::show);
+        hostControls.actionList().hostViewContentProperty().get().ifPresent(this::showHosts);
         if (hadFocus) {
             requestFocus();
         }
     }
 
-    private void show(HostScene scene) {
-        var current = model.current();
-        var actingHost = current.transition().flatMap(it -> new Offer(it, false).host());
-        var shapes = ShapeNodes.of(palette.getValue());
-        var hosts = scene.cards().stream().map(HostScene.Card::host).toList();
-        for (int i = 0; i < hosts.size(); i++) {
-            var host = hosts.get(i);
+    private void showHosts(HostViewContent viewContent) {
+        var currentNode = hostControls.currentNode();
+        var actingHost =
+                currentNode
+                        .incomingTransition()
+                        .flatMap(it -> new EnabledStep(it, false).actingHost());
+        var shapeNodeFactory = ShapeNodeFactory.of(palette.getValue());
+        var hostIds = viewContent.cards().stream().map(HostViewContent.CardContent::host).toList();
+        for (int i = 0; i < hostIds.size(); i++) {
+            var host = hostIds.get(i);
             grid.getColumnConstraints()
                     .add(
                             new ColumnConstraints(
@@ -73,31 +79,34 @@ public final class HostsView extends ScrollPane {
                                     true));
             grid.add(
                     new HostCard(
-                            model,
-                            scene.cards().get(i),
-                            current.interventions(),
-                            shapes,
+                            hostControls,
+                            viewContent.cards().get(i),
+                            currentNode.interventions(),
+                            shapeNodeFactory,
                             actingHost.isPresent() && actingHost.equals(host)),
                     i,
                     0);
             var incomingPackets =
-                    scene.inFlight().stream()
+                    viewContent.packetsInFlight().stream()
                             .filter(it -> host.equals(Optional.of(it.packet().destination())))
                             .toList();
-            grid.add(new PacketStack(model, incomingPackets, scene.labels()), i, 2);
+            grid.add(
+                    new PacketStack(hostControls, incomingPackets, viewContent.packetLabels()),
+                    i,
+                    2);
         }
-        var routes = new LinkedHashMap<PacketArrows.Route, Boolean>();
-        for (var pendingPacket : scene.inFlight()) {
+        var deliverableByRoute = new LinkedHashMap<PacketArrows.Route, Boolean>();
+        for (var pendingPacket : viewContent.packetsInFlight()) {
             var packet = pendingPacket.packet();
-            routes.merge(
+            deliverableByRoute.merge(
                     new PacketArrows.Route(
-                            hosts.indexOf(Optional.of(packet.source())),
-                            hosts.indexOf(Optional.of(packet.destination()))),
-                    !pendingPacket.deliveries().isEmpty(),
+                            hostIds.indexOf(Optional.of(packet.source())),
+                            hostIds.indexOf(Optional.of(packet.destination()))),
+                    !pendingPacket.deliverySteps().isEmpty(),
                     Boolean::logicalOr);
         }
-        if (!hosts.isEmpty()) {
-            grid.add(new PacketArrows(hosts.size(), routes), 0, 1, hosts.size(), 1);
+        if (!hostIds.isEmpty()) {
+            grid.add(new PacketArrows(hostIds.size(), deliverableByRoute), 0, 1, hostIds.size(), 1);
         }
     }
 }

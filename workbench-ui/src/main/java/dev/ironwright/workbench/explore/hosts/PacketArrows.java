@@ -14,21 +14,21 @@ final class PacketArrows extends Region {
     private static final double HEIGHT = 24;
     private static final double ARROWHEAD_SIZE = 4;
 
-    private final int columns;
-    private final Map<Route, CubicCurve> curves = new LinkedHashMap<>();
-    private final Map<Route, Polygon> heads = new HashMap<>();
+    private final int columnCount;
+    private final Map<Route, CubicCurve> curvesByRoute = new LinkedHashMap<>();
+    private final Map<Route, Polygon> arrowheadsByRoute = new HashMap<>();
 
     /// A sender and a destination, as column indexes.
-    record Route(int from, int to) {}
+    record Route(int sourceColumn, int destinationColumn) {}
 
-    /// @param routes whether some packet on each route can be delivered
-    PacketArrows(int columns, Map<Route, Boolean> routes) {
-        this.columns = columns;
+    /// @param deliverableByRoute whether some packet on each route can be delivered
+    PacketArrows(int columnCount, Map<Route, Boolean> deliverableByRoute) {
+        this.columnCount = columnCount;
         setMinSize(0, HEIGHT);
         setPrefSize(0, HEIGHT);
-        routes.forEach((route, deliverable) -> {
+        deliverableByRoute.forEach((route, isDeliverable) -> {
             var curve = new CubicCurve();
-            curve.getStyleClass().addAll("packet-arrow", deliverable ? "open" : "blocked");
+            curve.getStyleClass().addAll("packet-arrow", isDeliverable ? "open" : "blocked");
             var arrowhead =
                     new Polygon(
                             -ARROWHEAD_SIZE,
@@ -37,29 +37,35 @@ final class PacketArrows extends Region {
                             -1.5 * ARROWHEAD_SIZE,
                             0,
                             0);
-            arrowhead.getStyleClass().addAll("packet-arrow-head", deliverable ? "open" : "blocked");
-            curves.put(route, curve);
-            heads.put(route, arrowhead);
+            arrowhead
+                    .getStyleClass()
+                    .addAll("packet-arrow-head", isDeliverable ? "open" : "blocked");
+            curvesByRoute.put(route, curve);
+            arrowheadsByRoute.put(route, arrowhead);
             getChildren().addAll(curve, arrowhead);
         });
     }
 
     @Override
     protected void layoutChildren() {
-        double width = getWidth() / columns;
-        curves.forEach((route, curve) -> {
+        double columnWidth = getWidth() / columnCount;
+        curvesByRoute.forEach((route, curve) -> {
             // Each route has its own end points, so that arrows do not merge.
-            double shift = 0.35 * width * (route.to - route.from) / columns;
-            double from = (route.from + 0.5) * width + shift;
-            double to = (route.to + 0.5) * width - shift;
-            curve.setStartX(from);
-            curve.setControlX1(from);
+            double offsetX =
+                    0.35
+                            * columnWidth
+                            * (route.destinationColumn - route.sourceColumn)
+                            / columnCount;
+            double startX = (route.sourceColumn + 0.5) * columnWidth + offsetX;
+            double endX = (route.destinationColumn + 0.5) * columnWidth - offsetX;
+            curve.setStartX(startX);
+            curve.setControlX1(startX);
             curve.setControlY1(0.8 * HEIGHT);
-            curve.setControlX2(to);
-            curve.setEndX(to);
+            curve.setControlX2(endX);
+            curve.setEndX(endX);
             curve.setEndY(HEIGHT - ARROWHEAD_SIZE);
-            var arrowhead = Objects.requireNonNull(heads.get(route));
-            arrowhead.setTranslateX(to);
+            var arrowhead = Objects.requireNonNull(arrowheadsByRoute.get(route));
+            arrowhead.setTranslateX(endX);
             arrowhead.setTranslateY(HEIGHT);
         });
     }

@@ -9,7 +9,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,123 +22,136 @@ import java.util.stream.Collectors;
 
 /// An in-flight packet and the steps that can deliver or drop it.
 ///
-/// @param count the number of identical packets
-/// @param kind ADDED if the last step sent the packet, REMOVED if it consumed it, otherwise
+/// @param copyCount the number of identical packets
+/// @param changeKind ADDED if the last step sent the packet, REMOVED if it consumed it, otherwise
 ///   SAME
 /// @param blockReason why the packet cannot be delivered; empty if it can, or if not yet known
 public record PacketRow(
         Packet<?> packet,
-        String message,
-        int count,
-        Field.Kind kind,
-        List<Trace.Transition> deliveries,
-        Optional<Trace.Transition> drop,
+        String messageText,
+        int copyCount,
+        FieldDiff.ChangeKind changeKind,
+        List<Trace.Transition> deliverySteps,
+        Optional<Trace.Transition> dropStep,
         String blockReason) {
 
-    private static final Comparator<Packet<?>> BY_HOSTS =
+    private static final Comparator<Packet<?>> SOURCE_DESTINATION_ORDER =
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
                     .thenComparing(Packet::destination);
 
     public PacketRow {
-        deliveries = List.copyOf(deliveries);
+        deliverySteps = List.copyOf(deliverySteps);
     }
 
     /// Returns true if no step delivers the packet, and the last step did not send or consume
     /// it.
     boolean isUndeliverable() {
-        return kind == Field.Kind.SAME && deliveries.isEmpty();
+        return changeKind == FieldDiff.ChangeKind.SAME && deliverySteps.isEmpty();
     }
 
     /// Returns a state's packets in a stable order: by source and destination, then by message
     /// or, on an ordered network, in the order of sending.
-    static List<PacketRow> of(
-            ExplorationNode node, AvailableSteps availableSteps, List<Disabled> disabled) {
-        boolean inOrder = availableSteps.instance().setup().network().ordered();
-        var currentCounts = counts(node.state());
+    static List<PacketRow> buildRows(
+            ExplorationNode node, AvailableSteps availableSteps, List<Disabled> disabledActions) {
+        boolean isOrderedNetwork = availableSteps.instance().setup().network().ordered();
+        var currentCounts = countPackets(node.state());
         var previousCounts =
                 node.parent()
                         .map(ExplorationNode::state)
-                        .map(PacketRow::counts)
+                        .map(PacketRow::countPackets)
                         .orElse(currentCounts);
-        var deliveries = new HashMap<Packet<?>, List<Trace.Transition>>();
-        var drops = new HashMap<Packet<?>, Trace.Transition>();
-        for (var offer : availableSteps.offers()) {
-            var transition = offer.transition();
+        var deliveriesByPacket = new HashMap<Packet<?>, List<Trace.Transition>>();
+        var dropStepsByPacket = new HashMap<Packet<?>, Trace.Transition>();
+        for (var enabledStep : availableSteps.enabledSteps()) {
+            var transition = enabledStep.transition();
             switch (transition.step()) {
-                case Step.Taken taken ->
-                        taken.received()
-                                .ifPresent(p ->
-                                        deliveries
-                                                .computeIfAbsent(p, _ -> new ArrayList<>())
+                case Step.Taken takenStep ->
+                        takenStep
+                                .received()
+                                .ifPresent(receivedPacket ->
+                                        deliveriesByPacket
+                                                .computeIfAbsent(
+                                                        receivedPacket, _ -> new ArrayList<>())
                                                 .add(transition));
-                case Step.Drop(var packet, var _) -> drops.putIfAbsent(packet, transition);
+                case Step.Drop(var packet, var _) ->
+                        dropStepsByPacket.putIfAbsent(packet, transition);
                 case Step.Shared _, Step.Environmental _ -> {}
             }
         }
-        var reasons = reasons(disabled);
+        var blockReasonsByPacket = blockReasonsByPacket(disabledActions);
         var rows = new ArrayList<PacketRow>();
         var packets = new ArrayList<Packet<?>>(currentCounts.keySet());
         previousCounts.keySet().stream()
                 .filter(packet -> !currentCounts.containsKey(packet))
                 .forEach(packets::add);
         packets.sort(
-                inOrder ? BY_HOSTS : BY_HOSTS.thenComparing(it -> ValueText.call(it.message())));
+                isOrderedNetwork
+                        ? SOURCE_DESTINATION_ORDER
+                        : SOURCE_DESTINATION_ORDER.thenComparing(
+                                it -> ValueText.formatAsCall(it.message())));
         for (var packet : packets) {
-            int count = currentCounts.getOrDefault(packet, 0);
-            if (count == 0) {
-                rows.add(row(packet, 1, Field.Kind.REMOVED, List.of(), Optional.empty(), ""));
+            int copyCount = currentCounts.getOrDefault(packet, 0);
+            if (copyCount == 0) {
+                rows.add(
+                        createRow(
+                                packet,
+                                1,
+                                FieldDiff.ChangeKind.REMOVED,
+                                List.of(),
+                                Optional.empty(),
+                                ""));
                 continue;
             }
             rows.add(
-                    row(
+                    createRow(
                             packet,
-                            count,
-                            count > previousCounts.getOrDefault(packet, 0)
-                                    ? Field.Kind.ADDED
-                                    : Field.Kind.SAME,
-                            deliveries.getOrDefault(packet, List.of()),
-                            Optional.ofNullable(drops.get(packet)),
-                            reasons.getOrDefault(packet, "")));
+                            copyCount,
+                            copyCount > previousCounts.getOrDefault(packet, 0)
+                                    ? FieldDiff.ChangeKind.ADDED
+                                    : FieldDiff.ChangeKind.SAME,
+                            deliveriesByPacket.getOrDefault(packet, List.of()),
+                            Optional.ofNullable(dropStepsByPacket.get(packet)),
+                            blockReasonsByPacket.getOrDefault(packet, "")));
         }
         return rows;
     }
 
-    private static PacketRow row(
+    private static PacketRow createRow(
             Packet<?> packet,
-            int count,
-            Field.Kind kind,
-            List<Trace.Transition> deliveries,
-            Optional<Trace.Transition> drop,
-            String reason) {
+            int copyCount,
+            FieldDiff.ChangeKind changeKind,
+            List<Trace.Transition> deliverySteps,
+            Optional<Trace.Transition> dropStep,
+            String blockReason) {
         return new PacketRow(
                 packet,
-                ValueText.call(packet.message()),
-                count,
-                kind,
-                deliveries,
-                drop,
-                deliveries.isEmpty() ? reason : "");
+                ValueText.formatAsCall(packet.message()),
+                copyCount,
+                changeKind,
+                deliverySteps,
+                dropStep,
+                deliverySteps.isEmpty() ? blockReason : "");
     }
 
-    private static Map<Packet<?>, Integer> counts(GlobalState state) {
-        var counts = new LinkedHashMap<Packet<?>, Integer>();
-        state.network().forEach(packet -> counts.merge(packet, 1, Integer::sum));
-        return counts;
+    private static Map<Packet<?>, Integer> countPackets(GlobalState state) {
+        var countsByPacket = new LinkedHashMap<Packet<?>, Integer>();
+        state.network().forEach(packet -> countsByPacket.merge(packet, 1, Integer::sum));
+        return countsByPacket;
     }
 
-    private static Map<Packet<?>, String> reasons(List<Disabled> disabled) {
-        return disabled.stream()
-                .filter(each -> each.packet().isPresent())
+    private static Map<Packet<?>, String> blockReasonsByPacket(List<Disabled> disabledActions) {
+        return disabledActions.stream()
+                .filter(disabledAction -> disabledAction.packet().isPresent())
                 .collect(
                         Collectors.groupingBy(
-                                each -> each.packet().orElseThrow(),
+                                disabledAction -> disabledAction.packet().orElseThrow(),
                                 Collectors.mapping(
                                         Disabled::reason,
                                         Collectors.collectingAndThen(
                                                 Collectors.toList(), PacketRow::joinDistinct))));
     }
 
-    private static String joinDistinct(List<String> reasons) {
-        return reasons.stream().distinct().collect(Collectors.joining("; "));
+    private static String joinDistinct(List<String> blockReasons) {
+        return blockReasons.stream().distinct().collect(Collectors.joining("; "));
     }
 }

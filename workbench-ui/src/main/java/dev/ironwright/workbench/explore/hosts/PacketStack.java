@@ -24,82 +24,87 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The packets in flight to one host, below its card. A click delivers a packet, and its cross drops it.
+/// The packets in flight to one host, below its card. A click delivers a packet, and its cross
+/// drops it.
 final class PacketStack extends VBox {
-    private static final int MAX_SHOWN = 4;
+    private static final int MAX_PACKETS_SHOWN = 4;
 
     PacketStack(
-            HostControls model,
+            HostControls hostControls,
             List<AvailableSteps.PendingPacket> pendingPackets,
-            Map<Packet<?>, Shape> labels) {
+            Map<Packet<?>, Shape> packetLabels) {
         super(2);
         setMinWidth(0);
-        var menus = new HostMenus(model);
+        var menus = new HostMenus(hostControls);
         var sortedPackets =
                 pendingPackets.stream()
-                        .sorted(Comparator.comparing(it -> it.deliveries().isEmpty()))
+                        .sorted(Comparator.comparing(it -> it.deliverySteps().isEmpty()))
                         .toList();
-        int visibleCount = sortedPackets.size() > MAX_SHOWN ? MAX_SHOWN - 1 : sortedPackets.size();
+        int visibleCount =
+                sortedPackets.size() > MAX_PACKETS_SHOWN
+                        ? MAX_PACKETS_SHOWN - 1
+                        : sortedPackets.size();
         for (var pendingPacket : sortedPackets.subList(0, visibleCount)) {
             getChildren()
                     .add(
-                            chip(
-                                    model,
+                            createPacketChip(
+                                    hostControls,
                                     pendingPacket,
-                                    ShapeNodes.text(
+                                    ShapeNodeFactory.labelText(
                                             Objects.requireNonNull(
-                                                    labels.get(pendingPacket.packet())))));
+                                                    packetLabels.get(pendingPacket.packet())))));
         }
         if (visibleCount < sortedPackets.size()) {
             var overflowButton =
                     new Button("%d more…".formatted(sortedPackets.size() - visibleCount));
             overflowButton.getStyleClass().addAll(Styles.FLAT, "packet-more");
             overflowButton.setOnAction(_ ->
-                    menus.ofPackets(sortedPackets.subList(visibleCount, sortedPackets.size()))
+                    menus.menuForPackets(sortedPackets.subList(visibleCount, sortedPackets.size()))
                             .show(overflowButton, Side.BOTTOM, 0, 0));
             getChildren().add(overflowButton);
         }
     }
 
-    private static HBox chip(
-            HostControls model, AvailableSteps.PendingPacket pendingPacket, String label) {
-        var menus = new HostMenus(model);
-        boolean undeliverable = pendingPacket.deliveries().isEmpty();
-        var deliver =
+    private static HBox createPacketChip(
+            HostControls hostControls, AvailableSteps.PendingPacket pendingPacket, String label) {
+        var menus = new HostMenus(hostControls);
+        boolean isUndeliverable = pendingPacket.deliverySteps().isEmpty();
+        var deliverButton =
                 new Button(
                         label + " · " + pendingPacket.packet().source(),
-                        Icons.of(undeliverable ? Feather.CLOCK : Feather.MAIL));
-        deliver.setMnemonicParsing(false);
-        deliver.setMinWidth(0);
-        deliver.setMaxWidth(Double.MAX_VALUE);
-        deliver.getStyleClass()
-                .addAll(Styles.FLAT, undeliverable ? "packet-waiting" : "packet-deliver");
-        Buttons.setHelp(
-                deliver,
-                HostMenus.describe(pendingPacket)
+                        Icons.of(isUndeliverable ? Feather.CLOCK : Feather.MAIL));
+        deliverButton.setMnemonicParsing(false);
+        deliverButton.setMinWidth(0);
+        deliverButton.setMaxWidth(Double.MAX_VALUE);
+        deliverButton
+                .getStyleClass()
+                .addAll(Styles.FLAT, isUndeliverable ? "packet-waiting" : "packet-deliver");
+        Buttons.setHelpText(
+                deliverButton,
+                HostMenus.describePacket(pendingPacket)
                         + "\n"
-                        + (undeliverable ? pendingPacket.blockReason() : "Click to deliver."));
-        deliver.setOnAction(_ -> {
-            if (pendingPacket.deliveries().size() == 1) {
-                model.take(pendingPacket.deliveries().getFirst().transition());
+                        + (isUndeliverable ? pendingPacket.blockReason() : "Click to deliver."));
+        deliverButton.setOnAction(_ -> {
+            if (pendingPacket.deliverySteps().size() == 1) {
+                hostControls.takeStep(pendingPacket.deliverySteps().getFirst().transition());
             } else {
-                menus.ofPacket(pendingPacket).show(deliver, Side.BOTTOM, 0, 0);
+                menus.menuForPacket(pendingPacket).show(deliverButton, Side.BOTTOM, 0, 0);
             }
         });
-        HBox.setHgrow(deliver, Priority.ALWAYS);
-        var drop =
-                Buttons.icon(
+        HBox.setHgrow(deliverButton, Priority.ALWAYS);
+        var dropButton =
+                Buttons.iconButton(
                         Feather.X,
-                        "Drop " + HostMenus.describe(pendingPacket),
-                        () -> model.drop(pendingPacket.packet()));
-        drop.getStyleClass().add("packet-drop");
-        Panes.show(drop, model.allowsSteps());
-        var chip = new HBox(deliver, drop);
-        chip.setAlignment(Pos.CENTER_LEFT);
-        chip.getStyleClass().add("packet-chip");
-        chip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), undeliverable);
-        chip.setOnContextMenuRequested(
-                _ -> menus.ofPacket(pendingPacket).show(chip, Side.BOTTOM, 0, 0));
-        return chip;
+                        "Drop " + HostMenus.describePacket(pendingPacket),
+                        () -> hostControls.dropPacket(pendingPacket.packet()));
+        dropButton.getStyleClass().add("packet-drop");
+        Panes.setShown(dropButton, hostControls.allowsSteps());
+        var packetChip = new HBox(deliverButton, dropButton);
+        packetChip.setAlignment(Pos.CENTER_LEFT);
+        packetChip.getStyleClass().add("packet-chip");
+        packetChip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), isUndeliverable);
+        packetChip.setOnContextMenuRequested(
+                _ -> menus.menuForPacket(pendingPacket).show(packetChip, Side.BOTTOM, 0, 0));
+        return packetChip;
     }
 }

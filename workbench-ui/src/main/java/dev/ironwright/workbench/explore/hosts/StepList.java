@@ -8,27 +8,29 @@ import java.util.List;
 
 /// A state's actions and in-flight packets, formatted for display.
 ///
-/// @param complete whether the disabled actions are included
+/// @param includesDisabled whether the disabled actions are included
 record StepList(
         ExplorationNode node,
         AvailableSteps availableSteps,
-        List<Choice> choices,
-        List<PacketRow> packets,
-        boolean complete) {
+        List<ActionListRow> actionRows,
+        List<PacketRow> packetRows,
+        boolean includesDisabled) {
 
     StepList {
-        choices = List.copyOf(choices);
-        packets = List.copyOf(packets);
+        actionRows = List.copyOf(actionRows);
+        packetRows = List.copyOf(packetRows);
     }
 
     /// Formats large states, so call it in the background.
-    static StepList of(ExplorationNode node, AvailableSteps availableSteps, boolean complete) {
-        var disabled = complete ? availableSteps.disabled() : List.<Disabled>of();
+    static StepList of(
+            ExplorationNode node, AvailableSteps availableSteps, boolean includesDisabled) {
+        var disabledActions =
+                includesDisabled ? availableSteps.disabledActions() : List.<Disabled>of();
         return new StepList(
                 node,
                 availableSteps,
-                Choices.of(node, availableSteps, disabled),
-                PacketRow.of(node, availableSteps, disabled),
-                complete);
+                ActionRowBuilder.buildRows(node, availableSteps, disabledActions),
+                PacketRow.buildRows(node, availableSteps, disabledActions),
+                includesDisabled);
     }
 }

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.services.Exploration.ClaimResults;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,72 +24,74 @@ import java.util.stream.Stream;
 
 /// The steps that the user can take at a position, and those that are withheld.
 public final class AvailableSteps {
-    private final ExploredModel model;
-    private final Position position;
-    private final List<Offer> offers = new ArrayList<>();
-    private final Map<Offer, String> blockReasonByStep = new LinkedHashMap<>();
+    private final ExploredModel exploredModel;
+    private final ExplorationPosition position;
+    private final List<EnabledStep> enabledSteps = new ArrayList<>();
+    private final Map<EnabledStep, String> blockReasonByStep = new LinkedHashMap<>();
 
     /// A packet to show between the hosts.
     ///
-    /// @param deliveries the offered steps that receive it and have an effect
+    /// @param deliverySteps the offered steps that receive it and have an effect
     /// @param blockReason why there is no delivery, or an empty string
-    public record PendingPacket(Packet<?> packet, List<Offer> deliveries, String blockReason) {}
+    public record PendingPacket(
+            Packet<?> packet, List<EnabledStep> deliverySteps, String blockReason) {}
 
-    public AvailableSteps(ExploredModel model, Position position) {
-        this.model = model;
+    public AvailableSteps(ExploredModel exploredModel, ExplorationPosition position) {
+        this.exploredModel = exploredModel;
         this.position = position;
-        var successors = model.successors(position.state(), position.outOfBounds());
-        var unblockedEffects = Suppliers.memoize(this::effectsWithoutBlockedPackets);
-        for (var offer : successors) {
-            blockReason(offer, unblockedEffects)
+        var successorSteps = exploredModel.enabledSteps(position.state(), position.outOfBounds());
+        var unblockedOutcomes = Suppliers.memoize(this::outcomesWithoutBlockedPackets);
+        for (var enabledStep : successorSteps) {
+            blockReason(enabledStep, unblockedOutcomes)
                     .ifPresentOrElse(
-                            reason -> blockReasonByStep.put(offer, reason),
-                            () -> offers.add(offer));
+                            reason -> blockReasonByStep.put(enabledStep, reason),
+                            () -> enabledSteps.add(enabledStep));
         }
     }
 
-    private Optional<String> blockReason(Offer offer, Supplier<Set<Object>> unblockedEffects) {
-        var step = offer.transition().step();
-        if (position.confinedToBounds() && offer.outOfBounds()) {
+    private Optional<String> blockReason(
+            EnabledStep enabledStep, Supplier<Set<Object>> unblockedOutcomes) {
+        var step = enabledStep.transition().step();
+        if (position.confinedToBounds() && enabledStep.outOfBounds()) {
             return Optional.of("it leaves the checked bounds");
         }
         if (step instanceof Step.Environmental) {
             return Optional.empty();
         }
         var stoppedHost =
-                position.interventions().stopped().stream()
-                        .filter(host -> involvesHost(offer, host))
+                position.interventions().stoppedHosts().stream()
+                        .filter(host -> involvesHost(enabledStep, host))
                         .findFirst();
         if (stoppedHost.isPresent()) {
             return Optional.of(stoppedHost.get() + " is stopped");
         }
-        var blocked =
+        var packetBlockReason =
                 position.state().network().stream()
                         .flatMap(packet ->
                                 position
                                         .interventions()
                                         .blockReason(packet)
-                                        .filter(_ -> offer.reads(packet, instance()))
+                                        .filter(_ -> enabledStep.readsPacket(packet, instance()))
                                         .stream())
                         .findFirst();
         // An action over an inbox may not need the packets that are blocked.
-        return blocked.filter(_ ->
-                offer.received().isPresent()
-                        || !unblockedEffects.get().contains(outcomeKey(offer)));
+        return packetBlockReason.filter(_ ->
+                enabledStep.receivedPacket().isPresent()
+                        || !unblockedOutcomes.get().contains(outcomeKey(enabledStep)));
     }
 
-    private boolean involvesHost(Offer offer, HostId host) {
-        int index = instance().indexOf(host);
-        return offer.host().filter(host::equals).isPresent()
+    private boolean involvesHost(EnabledStep enabledStep, HostId host) {
+        int hostIndex = instance().indexOf(host);
+        return enabledStep.actingHost().filter(host::equals).isPresent()
                 || !position.state()
                         .hosts()
-                        .get(index)
-                        .equals(offer.transition().after().hosts().get(index));
+                        .get(hostIndex)
+                        .equals(enabledStep.transition().after().hosts().get(hostIndex));
     }
 
     /// Returns the outcomes of all steps that would still be enabled if the packets that the
     /// user has blocked were removed from the network.
-    private Set<Object> effectsWithoutBlockedPackets() {
+    private Set<Object> outcomesWithoutBlockedPackets() {
         var state = position.state();
         var unblockedPackets =
                 state.network().stream()
@@ -102,96 +104,103 @@ public final class AvailableSteps {
                         state.shared(),
                         state.ghost(),
                         state.environment());
-        return model.successors(filteredState, position.outOfBounds()).stream()
+        return exploredModel.enabledSteps(filteredState, position.outOfBounds()).stream()
                 .map(AvailableSteps::outcomeKey)
                 .collect(Collectors.toSet());
     }
 
-    private static Object outcomeKey(Offer offer) {
-        return List.of(offer.transition().step(), offer.transition().after().hosts());
+    private static Object outcomeKey(EnabledStep enabledStep) {
+        return List.of(enabledStep.transition().step(), enabledStep.transition().after().hosts());
     }
 
-    public Position position() {
+    public ExplorationPosition position() {
         return position;
     }
 
     public Instance instance() {
-        return model.instance(position.outOfBounds());
+        return exploredModel.instance(position.outOfBounds());
     }
 
     /// Returns the steps that the user can take, starting with those within the checked bounds.
-    public List<Offer> offers() {
-        return Collections.unmodifiableList(offers);
+    public List<EnabledStep> enabledSteps() {
+        return Collections.unmodifiableList(enabledSteps);
     }
 
     /// Returns the offered steps that change the state.
-    public Stream<Offer> effectiveOffers() {
-        return offers.stream().filter(it -> it.changes(position.state()));
+    public Stream<EnabledStep> stateChangingSteps() {
+        return enabledSteps.stream().filter(it -> it.changesState(position.state()));
     }
 
     /// Returns the actions that the user withholds, followed by those that the model disables.
-    public List<Disabled> disabled() {
-        var disabled = new ArrayList<Disabled>();
-        blockReasonByStep.forEach((offer, reason) ->
-                ExploredModel.asDisabled(offer, reason).ifPresent(disabled::add));
-        var enabled = Stream.concat(offers.stream(), blockReasonByStep.keySet().stream()).toList();
-        disabled.addAll(model.disabled(position.state(), position.outOfBounds(), enabled));
-        return disabled;
+    public List<Disabled> disabledActions() {
+        var disabledActions = new ArrayList<Disabled>();
+        blockReasonByStep.forEach((enabledStep, reason) ->
+                ExploredModel.toDisabledAction(enabledStep, reason)
+                        .ifPresent(disabledActions::add));
+        var modelEnabledSteps =
+                Stream.concat(enabledSteps.stream(), blockReasonByStep.keySet().stream()).toList();
+        disabledActions.addAll(
+                exploredModel.disabledActions(
+                        position.state(), position.outOfBounds(), modelEnabledSteps));
+        return disabledActions;
     }
 
     /// Returns the packets in flight, oldest first. A duplicating network retains every packet, so
     /// those that were received are omitted, as are older ones whose delivery would have no effect.
-    public List<PendingPacket> inFlight() {
-        var effectiveOffers = effectiveOffers().toList();
-        var blocked =
+    public List<PendingPacket> packetsInFlight() {
+        var stateChangingSteps = stateChangingSteps().toList();
+        var blockedSteps =
                 blockReasonByStep.keySet().stream()
-                        .filter(it -> it.changes(position.state()))
+                        .filter(it -> it.changesState(position.state()))
                         .toList();
         var pendingPackets = new ArrayList<PendingPacket>();
-        for (var packet : position.unreceived()) {
+        for (var packet : position.unreceivedPackets()) {
             var blockReason = position.interventions().blockReason(packet);
-            var deliveries =
-                    effectiveOffers.stream()
-                            .filter(it -> blockReason.isEmpty() && it.reads(packet, instance()))
+            var deliverySteps =
+                    stateChangingSteps.stream()
+                            .filter(it ->
+                                    blockReason.isEmpty() && it.readsPacket(packet, instance()))
                             .toList();
             var withheldReason =
-                    blocked.stream()
-                            .filter(it -> it.reads(packet, instance()))
+                    blockedSteps.stream()
+                            .filter(it -> it.readsPacket(packet, instance()))
                             .findFirst()
                             .map(blockReasonByStep::get);
-            boolean shouldList =
-                    !deliveries.isEmpty()
+            boolean shouldListPacket =
+                    !deliverySteps.isEmpty()
                             || withheldReason.isPresent()
-                            || position.lastSent().contains(packet)
+                            || position.lastSentPackets().contains(packet)
                             || instance().setup().network().consumes();
-            if (shouldList && !position.interventions().dropped().contains(packet)) {
+            if (shouldListPacket && !position.interventions().droppedPackets().contains(packet)) {
                 var reason =
                         blockReason
                                 .or(() -> withheldReason)
                                 .orElse(packet.destination() + " does not act on it now");
                 pendingPackets.add(
-                        new PendingPacket(packet, deliveries, deliveries.isEmpty() ? reason : ""));
+                        new PendingPacket(
+                                packet, deliverySteps, deliverySteps.isEmpty() ? reason : ""));
             }
         }
         return pendingPackets;
     }
 
     /// Returns the model's own step that drops a packet, if there is one.
-    public Optional<Offer> dropStep(Packet<?> packet) {
-        return offers.stream()
+    public Optional<EnabledStep> findDropStep(Packet<?> packet) {
+        return enabledSteps.stream()
                 .filter(it ->
                         it.transition().step() instanceof Step.Drop drop
                                 && drop.packet().equals(packet))
                 .findFirst();
     }
 
-    AvailableSteps after(Offer offer) {
-        return new AvailableSteps(model, position.after(offer, instance()));
+    AvailableSteps afterStep(EnabledStep enabledStep) {
+        return new AvailableSteps(exploredModel, position.afterStep(enabledStep, instance()));
     }
 
     /// Evaluates the claims after a step.
-    ClaimResults evaluateClaimsAfter(Offer offer) {
-        return model.exploration(offer.outOfBounds())
-                .evaluateClaims(new Trace(position.state(), List.of(offer.transition())));
+    ClaimResults evaluateClaimsAfter(EnabledStep enabledStep) {
+        return exploredModel
+                .exploration(enabledStep.outOfBounds())
+                .evaluateClaims(new Trace(position.state(), List.of(enabledStep.transition())));
     }
 }

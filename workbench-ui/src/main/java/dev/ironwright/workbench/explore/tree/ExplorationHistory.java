@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore.tree;
 
-import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,125 +14,134 @@ public final class ExplorationHistory {
 
     /// An exploration and a position in its tree.
     public record Location(ExplorationSession session, ExplorationNode node) {
-        private boolean hasSameNode(Location other) {
-            return node == other.node;
+        private boolean hasSameNode(Location otherLocation) {
+            return node == otherLocation.node;
         }
     }
 
     /// A change to an exploration other than a move.
-    public interface Edit {
+    public interface UndoableEdit {
         void undo();
 
         void redo();
     }
 
     /// A change to the interventions in a state.
-    public record Intervention(ExplorationNode node, Interventions before, Interventions after)
-            implements Edit {
+    public record InterventionEdit(
+            ExplorationNode node,
+            UserInterventions oldInterventions,
+            UserInterventions newInterventions)
+            implements UndoableEdit {
         @Override
         public void undo() {
-            node.setInterventions(before);
+            node.setInterventions(oldInterventions);
         }
 
         @Override
         public void redo() {
-            node.setInterventions(after);
+            node.setInterventions(newInterventions);
         }
     }
 
-    private record Change(Location from, Location to, Optional<Edit> edit) {
-        private boolean isStep() {
-            var parent = to.node().parent();
-            return edit.isEmpty() && parent.filter(it -> it == from.node()).isPresent();
+    private record HistoryEntry(
+            Location origin, Location destination, Optional<UndoableEdit> edit) {
+        private boolean isSingleStep() {
+            var parentNode = destination.node().parent();
+            return edit.isEmpty() && parentNode.filter(it -> it == origin.node()).isPresent();
         }
     }
 
-    private final Deque<Change> undoStack = new ArrayDeque<>();
-    private final Deque<Change> redoStack = new ArrayDeque<>();
+    private final Deque<HistoryEntry> undoStack = new ArrayDeque<>();
+    private final Deque<HistoryEntry> redoStack = new ArrayDeque<>();
     private final List<ExplorationSession> sessions = new ArrayList<>();
-    private Optional<Location> current = Optional.empty();
-    private Optional<Location> previousExploration = Optional.empty();
+    private Optional<Location> currentLocation = Optional.empty();
+    private Optional<Location> previousExplorationLocation = Optional.empty();
 
     /// Records a move in the undo history. Stepping back counts as undoing the last step.
     public void recordMove(Location location) {
-        var before = current.filter(it -> !it.hasSameNode(location));
-        current = Optional.of(location);
-        previousExploration =
-                before.filter(it ->
+        var previousLocation = currentLocation.filter(it -> !it.hasSameNode(location));
+        currentLocation = Optional.of(location);
+        previousExplorationLocation =
+                previousLocation.filter(it ->
                         !it.session().hasSameTree(location.session())
-                                && worthKeeping(it.session()));
+                                && isWorthKeeping(it.session()));
         if (sessions.stream().noneMatch(location.session()::hasSameTree)) {
             sessions.add(location.session());
         }
-        sessions.removeIf(each -> !each.hasSameTree(location.session()) && !worthKeeping(each));
-        before.ifPresent(from -> {
-            if (revertsLastStep(undoStack, from, location)) {
+        sessions.removeIf(retainedSession ->
+                !retainedSession.hasSameTree(location.session())
+                        && !isWorthKeeping(retainedSession));
+        previousLocation.ifPresent(origin -> {
+            if (revertsLastStep(undoStack, origin, location)) {
                 redoStack.push(undoStack.pop());
-            } else if (repeatsLastStep(redoStack, from, location)) {
+            } else if (repeatsLastStep(redoStack, origin, location)) {
                 undoStack.push(redoStack.pop());
             } else {
-                undoStack.push(new Change(from, location, Optional.empty()));
+                undoStack.push(new HistoryEntry(origin, location, Optional.empty()));
                 redoStack.clear();
             }
         });
     }
 
-    /// Returns true if the most recent change was a single step, and moving from `from` to
-    /// `to` takes that step back.
-    private static boolean revertsLastStep(Deque<Change> changes, Location from, Location to) {
+    /// Returns true if the most recent change was a single step, and moving from `origin` to
+    /// `destination` takes that step back.
+    private static boolean revertsLastStep(
+            Deque<HistoryEntry> changes, Location origin, Location destination) {
         return changes.stream()
                 .limit(1)
-                .anyMatch(last ->
-                        last.isStep()
-                                && last.from().hasSameNode(to)
-                                && last.to().hasSameNode(from));
+                .anyMatch(lastChange ->
+                        lastChange.isSingleStep()
+                                && lastChange.origin().hasSameNode(destination)
+                                && lastChange.destination().hasSameNode(origin));
     }
 
-    private static boolean repeatsLastStep(Deque<Change> changes, Location from, Location to) {
+    private static boolean repeatsLastStep(
+            Deque<HistoryEntry> changes, Location origin, Location destination) {
         return changes.stream()
                 .limit(1)
-                .anyMatch(last ->
-                        last.isStep()
-                                && last.from().hasSameNode(from)
-                                && last.to().hasSameNode(to));
+                .anyMatch(lastChange ->
+                        lastChange.isSingleStep()
+                                && lastChange.origin().hasSameNode(origin)
+                                && lastChange.destination().hasSameNode(destination));
     }
 
-    private static boolean worthKeeping(ExplorationSession session) {
-        var nodes = session.tree().nodes();
+    private static boolean isWorthKeeping(ExplorationSession session) {
+        var nodes = session.tree().allNodes();
         return nodes.size() > 1
                 || nodes.stream()
                         .anyMatch(node ->
                                 !node.notes().isEmpty()
-                                        || !node.interventions().equals(Interventions.NONE));
+                                        || !node.interventions().equals(UserInterventions.NONE));
     }
 
     /// Records an edit, and the position after it.
-    public void recordEdit(Edit edit, Location location) {
-        current.ifPresent(from -> undoStack.push(new Change(from, location, Optional.of(edit))));
+    public void recordEdit(UndoableEdit edit, Location location) {
+        currentLocation.ifPresent(
+                origin -> undoStack.push(new HistoryEntry(origin, location, Optional.of(edit))));
         redoStack.clear();
-        current = Optional.of(location);
+        currentLocation = Optional.of(location);
     }
 
     /// Undoes the last change, if any, and returns the location before it.
     public Optional<Location> undo() {
-        var last = Optional.ofNullable(undoStack.poll());
-        last.ifPresent(change -> {
+        var undoneChange = Optional.ofNullable(undoStack.poll());
+        undoneChange.ifPresent(change -> {
             redoStack.push(change);
-            change.edit().ifPresent(Edit::undo);
-            current = Optional.of(change.from());
+            change.edit().ifPresent(UndoableEdit::undo);
+            currentLocation = Optional.of(change.origin());
         });
-        return last.map(Change::from);
+        return undoneChange.map(HistoryEntry::origin);
     }
 
     /// Redoes the last undone change, if any, and returns the location after it.
     public Optional<Location> redo() {
-        var last = Optional.ofNullable(redoStack.poll());
-        last.ifPresent(change -> {
+        var redoneChange = Optional.ofNullable(redoStack.poll());
+        redoneChange.ifPresent(change -> {
             undoStack.push(change);
-            change.edit().ifPresent(Edit::redo);
-            current = Optional.of(change.to());
+            change.edit().ifPresent(UndoableEdit::redo);
+            currentLocation = Optional.of(change.destination());
         });
-        return last.map(Change::to);
+        return redoneChange.map(HistoryEntry::destination);
     }
 
     public boolean canUndo() {
@@ -144,19 +153,20 @@ public final class ExplorationHistory {
     }
 
     /// Returns the last recorded location, even if a later exploration failed to start.
-    public Optional<Location> current() {
-        return current;
+    public Optional<Location> currentLocation() {
+        return currentLocation;
     }
 
     /// Returns the location in the previous exploration, if the last move switched from it.
     public Optional<Location> previousExploration() {
-        return previousExploration;
+        return previousExplorationLocation;
     }
 
     /// Returns the current location of each retained exploration, newest first.
-    public List<Location> locations() {
+    public List<Location> explorationLocations() {
         return sessions.reversed().stream()
-                .map(each -> new Location(each, each.tree().current()))
+                .map(retainedSession ->
+                        new Location(retainedSession, retainedSession.tree().currentNode()))
                 .toList();
     }
 }

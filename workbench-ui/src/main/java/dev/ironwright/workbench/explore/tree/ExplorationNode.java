@@ -2,9 +2,9 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.workbench.explore.steps.Interventions;
-import dev.ironwright.workbench.services.Exploration.ClaimResults;
+import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.workbench.explore.steps.UserInterventions;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,24 +16,24 @@ import java.util.Optional;
 public final class ExplorationNode {
 
     private final Optional<ExplorationNode> parent;
-    private final Optional<Trace.Transition> transition;
+    private final Optional<Trace.Transition> incomingTransition;
     private final GlobalState state;
     private final int depth;
     private final boolean outOfBounds;
-    private Interventions interventions;
+    private UserInterventions interventions;
     private final List<ExplorationNode> children = new ArrayList<>();
-    private final List<Line> annotations = new ArrayList<>();
-    private final List<String> droppedBranches = new ArrayList<>();
+    private final List<ScenarioLine> annotations = new ArrayList<>();
+    private final List<String> droppedBranchMessages = new ArrayList<>();
     private Optional<ClaimResults> claimResults = Optional.empty();
-    private Optional<ExplorationNode> recentChild = Optional.empty();
+    private Optional<ExplorationNode> lastVisitedChild = Optional.empty();
 
     private ExplorationNode(
             Optional<ExplorationNode> parent,
-            Optional<Trace.Transition> transition,
+            Optional<Trace.Transition> incomingTransition,
             GlobalState state,
             boolean outOfBounds) {
         this.parent = parent;
-        this.transition = transition;
+        this.incomingTransition = incomingTransition;
         this.state = state;
         depth = parent.map(parentNode -> parentNode.depth + 1).orElse(0);
         this.outOfBounds = outOfBounds;
@@ -49,8 +49,8 @@ public final class ExplorationNode {
     }
 
     /// The step that led here; empty for an initial state.
-    public Optional<Trace.Transition> transition() {
-        return transition;
+    public Optional<Trace.Transition> incomingTransition() {
+        return incomingTransition;
     }
 
     public GlobalState state() {
@@ -62,24 +62,24 @@ public final class ExplorationNode {
     }
 
     /// Returns true if a step on the path to this state has left the checked bounds.
-    public boolean outOfBounds() {
+    public boolean isOutOfBounds() {
         return outOfBounds;
     }
 
     /// Returns the hosts and packets that the user withholds in this state.
-    public Interventions interventions() {
+    public UserInterventions interventions() {
         return interventions;
     }
 
-    public void setInterventions(Interventions newInterventions) {
+    public void setInterventions(UserInterventions newInterventions) {
         interventions = newInterventions;
     }
 
     /// Returns the interventions that carry over from the previous state.
-    public Interventions inheritedInterventions() {
+    public UserInterventions inheritedInterventions() {
         return parent.flatMap(parentNode ->
-                        transition.map(it -> parentNode.interventions.after(it.step())))
-                .orElse(Interventions.NONE);
+                        incomingTransition.map(it -> parentNode.interventions.afterStep(it.step())))
+                .orElse(UserInterventions.NONE);
     }
 
     /// Returns the children, in the order of their first visit.
@@ -88,24 +88,24 @@ public final class ExplorationNode {
     }
 
     /// Returns the notes, assertions and quiz questions attached to this state.
-    public List<Line> annotations() {
+    public List<ScenarioLine> annotations() {
         return Collections.unmodifiableList(annotations);
     }
 
     public List<String> notes() {
         return annotations.stream()
-                .filter(Line.Note.class::isInstance)
-                .map(line -> ((Line.Note) line).text())
+                .filter(ScenarioLine.NoteLine.class::isInstance)
+                .map(line -> ((ScenarioLine.NoteLine) line).text())
                 .toList();
     }
 
     /// Describes each branch from this state that could not be replayed, with the reason.
-    public List<String> droppedBranches() {
-        return Collections.unmodifiableList(droppedBranches);
+    public List<String> droppedBranchMessages() {
+        return Collections.unmodifiableList(droppedBranchMessages);
     }
 
     public void addDroppedBranch(String description) {
-        droppedBranches.add(description);
+        droppedBranchMessages.add(description);
     }
 
     /// The claims' results in this state, or empty until evaluated.
@@ -119,32 +119,32 @@ public final class ExplorationNode {
     }
 
     /// Returns a trace of only the step into this state, which suffices to evaluate claims.
-    Trace lastStep() {
-        return new Trace(parent.orElse(this).state, transition.stream().toList());
+    Trace lastStepTrace() {
+        return new Trace(parent.orElse(this).state, incomingTransition.stream().toList());
     }
 
     /// The most recently visited child.
-    public Optional<ExplorationNode> recentChild() {
-        return recentChild;
+    public Optional<ExplorationNode> lastVisitedChild() {
+        return lastVisitedChild;
     }
 
-    public void setClaimResults(ClaimResults results) {
-        claimResults = Optional.of(results);
+    public void setClaimResults(ClaimResults newClaimResults) {
+        claimResults = Optional.of(newClaimResults);
     }
 
-    public void annotate(Line line) {
+    public void addAnnotation(ScenarioLine line) {
         if (!annotations.contains(line)) {
             annotations.add(line);
         }
     }
 
     public void clearNotes() {
-        annotations.removeIf(Line.Note.class::isInstance);
+        annotations.removeIf(ScenarioLine.NoteLine.class::isInstance);
     }
 
     /// Returns the child reached by a step, creating it if necessary.
-    ExplorationNode child(Trace.Transition step, boolean leavesBounds) {
-        var existingChild = children.stream().filter(each -> each.isReachedBy(step)).findFirst();
+    ExplorationNode getOrCreateChild(Trace.Transition step, boolean leavesBounds) {
+        var existingChild = children.stream().filter(child -> child.isReachedBy(step)).findFirst();
         return existingChild.orElseGet(() -> {
             var newChild =
                     new ExplorationNode(
@@ -161,27 +161,27 @@ public final class ExplorationNode {
     int removeChild(ExplorationNode child) {
         int index = children.indexOf(child);
         children.remove(child);
-        recentChild = recentChild.filter(it -> it != child);
+        lastVisitedChild = lastVisitedChild.filter(it -> it != child);
         return index;
     }
 
-    void restoreChild(int index, ExplorationNode child, boolean wasRecent) {
+    void restoreChild(int index, ExplorationNode child, boolean wasLastVisited) {
         children.add(index, child);
-        if (wasRecent) {
-            recentChild = Optional.of(child);
+        if (wasLastVisited) {
+            lastVisitedChild = Optional.of(child);
         }
     }
 
     private boolean isReachedBy(Trace.Transition step) {
-        return transition.filter(step::equals).isPresent();
+        return incomingTransition.filter(step::equals).isPresent();
     }
 
     /// Marks the path to this node as the most recent one.
-    void markAsRecentPath() {
+    void markPathAsLastVisited() {
         var node = this;
         while (node.parent.isPresent()) {
             var parentNode = node.parent.get();
-            parentNode.recentChild = Optional.of(node);
+            parentNode.lastVisitedChild = Optional.of(node);
             node = parentNode;
         }
     }
@@ -196,10 +196,10 @@ public final class ExplorationNode {
     }
 
     /// The execution that led here.
-    public Trace trace() {
+    public Trace traceFromRoot() {
         var path = pathFromRoot();
         return new Trace(
                 path.getFirst().state,
-                path.stream().flatMap(node -> node.transition.stream()).toList());
+                path.stream().flatMap(node -> node.incomingTransition.stream()).toList());
     }
 }

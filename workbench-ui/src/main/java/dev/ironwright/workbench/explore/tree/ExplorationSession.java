@@ -4,30 +4,33 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
-import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Exploration.ClaimResults;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.List;
 
 /// One interactive exploration: the model instance, its initial states and the visited states.
 public record ExplorationSession(
-        Subject subject, ExploredModel model, List<GlobalState> initial, ExplorationTree tree) {
+        ConfiguredModel configuredModel,
+        ExploredModel exploredModel,
+        List<GlobalState> initialStates,
+        ExplorationTree tree) {
 
     public ExplorationSession {
-        initial = List.copyOf(initial);
+        initialStates = List.copyOf(initialStates);
     }
 
     /// Evaluates the claims in a visited state. Runs model code.
     public ClaimResults evaluateClaims(ExplorationNode node) {
-        return model.exploration(node.outOfBounds()).evaluateClaims(node.lastStep());
+        return exploredModel.exploration(node.isOutOfBounds()).evaluateClaims(node.lastStepTrace());
     }
 
     /// Returns the subject of a search from the current state, with the bounds that apply there.
-    public Subject searchFromCurrent(Plan plan) {
-        var current = tree.current();
-        var loadedModel = subject.model();
+    public ConfiguredModel searchFromCurrentState(Plan plan) {
+        var currentNode = tree.currentNode();
+        var loadedModel = configuredModel.loadedModel();
         var labelledModel =
-                current.outOfBounds()
+                currentNode.isOutOfBounds()
                         ? new Loaded(
                                 loadedModel.name() + " (outside its bounds)",
                                 loadedModel.model(),
@@ -35,25 +38,25 @@ public record ExplorationSession(
                                 loadedModel.variant(),
                                 loadedModel.warnings())
                         : loadedModel;
-        return new Subject(
-                        subject.modelNameOrPath(),
+        return new ConfiguredModel(
+                        configuredModel.modelNameOrPath(),
                         labelledModel,
-                        model.instance(current.outOfBounds()),
+                        exploredModel.instance(currentNode.isOutOfBounds()),
                         plan,
                         "")
                 .continuingFrom(
-                        current.trace(),
-                        current.outOfBounds() ? ExploredModel.withStateLimit(plan) : plan);
+                        currentNode.traceFromRoot(),
+                        currentNode.isOutOfBounds() ? ExploredModel.withStateLimit(plan) : plan);
     }
 
     /// Returns true if the traces of a search belong in this tree.
-    public boolean includes(Subject search) {
-        return subject.equals(search)
-                || subject.model().model().equals(search.model().model())
-                        && search.prefix().filter(tree::contains).isPresent();
+    public boolean includesTracesOf(ConfiguredModel searchedModel) {
+        return configuredModel.equals(searchedModel)
+                || configuredModel.loadedModel().model().equals(searchedModel.loadedModel().model())
+                        && searchedModel.prefixTrace().filter(tree::contains).isPresent();
     }
 
-    public boolean hasSameTree(ExplorationSession other) {
-        return tree == other.tree;
+    public boolean hasSameTree(ExplorationSession otherSession) {
+        return tree == otherSession.tree;
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.workbench.explore.steps.Offer;
+import dev.ironwright.workbench.explore.steps.EnabledStep;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,11 +15,11 @@ import java.util.Optional;
 public final class ExplorationTree {
 
     private final List<ExplorationNode> roots = new ArrayList<>();
-    private ExplorationNode current;
+    private ExplorationNode currentNode;
 
     public ExplorationTree(GlobalState initialState) {
-        current = ExplorationNode.root(initialState);
-        roots.add(current);
+        currentNode = ExplorationNode.root(initialState);
+        roots.add(currentNode);
     }
 
     /// Returns the visited initial states, in the order of their first visit.
@@ -27,26 +27,28 @@ public final class ExplorationTree {
         return Collections.unmodifiableList(roots);
     }
 
-    public ExplorationNode current() {
-        return current;
+    public ExplorationNode currentNode() {
+        return currentNode;
     }
 
     /// Returns the path to the current node, extended by the most recently visited descendants.
-    public List<ExplorationNode> path() {
-        var path = new ArrayList<>(current.pathFromRoot());
-        for (var next = current.recentChild(); next.isPresent(); next = next.get().recentChild()) {
-            path.add(next.get());
+    public List<ExplorationNode> activePath() {
+        var path = new ArrayList<>(currentNode.pathFromRoot());
+        for (var nextNode = currentNode.lastVisitedChild();
+                nextNode.isPresent();
+                nextNode = nextNode.get().lastVisitedChild()) {
+            path.add(nextNode.get());
         }
         return path;
     }
 
     /// Returns the number of nodes.
-    public int count() {
-        return nodes().size();
+    public int nodeCount() {
+        return allNodes().size();
     }
 
     /// Returns all nodes in breadth-first order.
-    public List<ExplorationNode> nodes() {
+    public List<ExplorationNode> allNodes() {
         var nodes = new ArrayList<>(roots);
         for (int i = 0; i < nodes.size(); i++) {
             nodes.addAll(nodes.get(i).children());
@@ -55,60 +57,68 @@ public final class ExplorationTree {
     }
 
     public void moveTo(ExplorationNode node) {
-        node.markAsRecentPath();
-        current = node;
+        node.markPathAsLastVisited();
+        currentNode = node;
     }
 
-    public void step(Offer step) {
-        moveTo(current.child(step.transition(), step.outOfBounds()));
-        current.setInterventions(current.inheritedInterventions());
+    public void takeStep(EnabledStep enabledStep) {
+        moveTo(currentNode.getOrCreateChild(enabledStep.transition(), enabledStep.outOfBounds()));
+        currentNode.setInterventions(currentNode.inheritedInterventions());
     }
 
     /// Returns true if every state of the trace has been visited.
     boolean contains(Trace trace) {
-        return nodes().stream()
+        return allNodes().stream()
                 .anyMatch(node ->
-                        node.depth() == trace.transitions().size() && node.trace().equals(trace));
+                        node.depth() == trace.transitions().size()
+                                && node.traceFromRoot().equals(trace));
     }
 
-    public void back() {
-        current.parent().ifPresent(this::moveTo);
+    public void stepBack() {
+        currentNode.parent().ifPresent(this::moveTo);
     }
 
-    public void forward() {
-        current.recentChild().ifPresent(this::moveTo);
+    public void stepForward() {
+        currentNode.lastVisitedChild().ifPresent(this::moveTo);
     }
 
     /// A removed subtree and its former position, retained for undo.
-    public record Removal(
+    public record BranchRemoval(
             ExplorationTree tree,
             ExplorationNode parent,
-            ExplorationNode branch,
-            int index,
-            boolean wasRecent)
-            implements ExplorationHistory.Edit {
+            ExplorationNode branchRoot,
+            int childIndex,
+            boolean wasLastVisited)
+            implements ExplorationHistory.UndoableEdit {
         @Override
         public void undo() {
-            parent.restoreChild(index, branch, wasRecent);
+            parent.restoreChild(childIndex, branchRoot, wasLastVisited);
         }
 
         @Override
         public void redo() {
-            tree.remove(branch);
+            tree.removeBranch(branchRoot);
         }
     }
 
     /// Removes a subtree. If it contains the current node, moves to the subtree's parent.
     ///
     /// @return empty for a root, which cannot be removed
-    public Optional<Removal> remove(ExplorationNode branch) {
-        return branch.parent()
+    public Optional<BranchRemoval> removeBranch(ExplorationNode branchRoot) {
+        return branchRoot
+                .parent()
                 .map(parent -> {
-                    if (current.pathFromRoot().contains(branch)) {
+                    if (currentNode.pathFromRoot().contains(branchRoot)) {
                         moveTo(parent);
                     }
-                    boolean wasRecent = parent.recentChild().filter(it -> it == branch).isPresent();
-                    return new Removal(this, parent, branch, parent.removeChild(branch), wasRecent);
+                    boolean wasLastVisited =
+                            parent.lastVisitedChild().filter(it -> it == branchRoot).isPresent();
+                    return new BranchRemoval(
+                            this,
+                            parent,
+                            branchRoot,
+                            parent.removeChild(branchRoot),
+                            wasLastVisited);
                 });
     }
 
@@ -131,16 +141,16 @@ public final class ExplorationTree {
     }
 
     /// Like [#addTrace(Trace)], for a trace that leaves the checked bounds after some steps.
-    public List<ExplorationNode> addTrace(Trace trace, int stepsWithinBounds) {
+    public List<ExplorationNode> addTrace(Trace trace, int inBoundsStepCount) {
         moveToRoot(trace.initial());
         var nodes = new ArrayList<ExplorationNode>();
-        var node = current;
+        var node = currentNode;
         nodes.add(node);
         for (var step : trace.transitions()) {
-            node = node.child(step, node.depth() >= stepsWithinBounds);
+            node = node.getOrCreateChild(step, node.depth() >= inBoundsStepCount);
             nodes.add(node);
         }
-        node.markAsRecentPath();
+        node.markPathAsLastVisited();
         return nodes;
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.EmptyPane;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.controls.PlaceholderPane;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.TraceSelection;
 
@@ -22,51 +22,58 @@ import java.util.Locale;
 /// Lists the packets in flight at the selected step, marking those that it sent or consumed.
 public final class NetworkView extends ListView<PacketLine> {
 
-    public NetworkView(TraceSelection model) {
+    public NetworkView(TraceSelection traceSelection) {
         getStyleClass().add("network");
         setFocusTraversable(true);
-        setCellFactory(_ -> new Cell());
+        setCellFactory(_ -> new PacketCell());
         setPlaceholder(
-                new EmptyPane(
+                new PlaceholderPane(
                         Feather.MAIL,
                         "No packets",
                         "No packets are in flight in the selected state."));
-        model.networkProperty().subscribe(lines -> getItems().setAll(lines));
+        traceSelection
+                .packetLinesProperty()
+                .subscribe(packetLines -> getItems().setAll(packetLines));
     }
 
-    private static final class Cell extends ListCell<PacketLine> {
+    private static final class PacketCell extends ListCell<PacketLine> {
 
-        private Cell() {
+        private PacketCell() {
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable PacketLine packet, boolean empty) {
-            super.updateItem(packet, empty);
+        protected void updateItem(@Nullable PacketLine packetLine, boolean isEmpty) {
+            super.updateItem(packetLine, isEmpty);
             setText(null);
-            setGraphic(empty || packet == null ? null : line(packet));
-            setTooltip(empty || packet == null ? null : Buttons.tooltip(packet.message()));
+            setGraphic(isEmpty || packetLine == null ? null : createRow(packetLine));
+            setTooltip(
+                    isEmpty || packetLine == null
+                            ? null
+                            : Buttons.createTooltip(packetLine.messageText()));
         }
 
-        private static Node line(PacketLine packet) {
-            var marker = new Label(changeMarker(packet.kind()));
-            marker.getStyleClass().add("packet-sign");
-            marker.setMinWidth(14);
-            var route = new Label(packet.source() + " → " + packet.destination());
-            route.getStyleClass().add("packet-route");
-            var message = new Label(packet.message());
-            message.getStyleClass().add("packet-message");
-            var texts = new VBox(message, route);
-            texts.setMinWidth(0);
-            var line = new HBox(6, marker, texts);
-            line.setAlignment(Pos.TOP_LEFT);
-            line.getStyleClass()
-                    .addAll("packet", "field-" + packet.kind().name().toLowerCase(Locale.ROOT));
-            return line;
+        private static Node createRow(PacketLine packetLine) {
+            var markerLabel = new Label(changeMarker(packetLine.changeKind()));
+            markerLabel.getStyleClass().add("packet-sign");
+            markerLabel.setMinWidth(14);
+            var routeLabel = new Label(packetLine.source() + " → " + packetLine.destination());
+            routeLabel.getStyleClass().add("packet-route");
+            var messageLabel = new Label(packetLine.messageText());
+            messageLabel.getStyleClass().add("packet-message");
+            var labelColumn = new VBox(messageLabel, routeLabel);
+            labelColumn.setMinWidth(0);
+            var row = new HBox(6, markerLabel, labelColumn);
+            row.setAlignment(Pos.TOP_LEFT);
+            row.getStyleClass()
+                    .addAll(
+                            "packet",
+                            "field-" + packetLine.changeKind().name().toLowerCase(Locale.ROOT));
+            return row;
         }
 
-        private static String changeMarker(Field.Kind kind) {
-            return switch (kind) {
+        private static String changeMarker(FieldDiff.ChangeKind changeKind) {
+            return switch (changeKind) {
                 case ADDED -> "+";
                 case REMOVED -> "−";
                 case SAME, CHANGED -> "";

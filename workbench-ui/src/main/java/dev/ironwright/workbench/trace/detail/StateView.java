@@ -2,7 +2,7 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.TraceSelection;
 import dev.ironwright.workbench.trace.model.WatchList;
@@ -30,255 +30,276 @@ import java.util.Optional;
 public final class StateView extends VBox {
 
     /// A value up to this length is shown whole.
-    private static final int MAX_VALUE_LENGTH = 240;
+    private static final int MAX_UNTRUNCATED_LENGTH = 240;
 
     /// The number of characters shown of a longer value.
     private static final int TRUNCATED_LENGTH = 160;
 
     /// The number of lines shown at each end of a long run of unchanged elements.
-    private static final int EDGE_LINES = 5;
+    private static final int LINES_SHOWN_AT_EACH_END = 5;
 
-    private final TraceSelection model;
-    private final ObservableValue<String> cardFilter;
-    private final Optional<WatchList> watches;
-    private final VBox cards = new VBox();
+    private final TraceSelection traceSelection;
+    private final ObservableValue<String> onlyShownCardName;
+    private final Optional<WatchList> watchList;
+    private final VBox cardsBox = new VBox();
 
     /// Shared by all fields, because each tooltip is a separate window.
     private final Tooltip watchTooltip =
-            Buttons.tooltip("Click to watch or stop watching this field");
+            Buttons.createTooltip("Click to watch or stop watching this field");
 
-    private final ScrollPane scroll = new ScrollPane(cards);
+    private final ScrollPane scrollPane = new ScrollPane(cardsBox);
 
     /// Creates a view of all hosts.
-    public StateView(TraceSelection model) {
-        this(model, new SimpleStringProperty(""));
+    public StateView(TraceSelection traceSelection) {
+        this(traceSelection, new SimpleStringProperty(""));
     }
 
     /// Creates a view of all hosts, in which clicking a field adds it to the watch list.
-    public StateView(TraceSelection model, WatchList watches) {
-        this(model, new SimpleStringProperty(""), Optional.of(watches));
-        watches.watchesProperty().subscribe(_ -> show());
+    public StateView(TraceSelection traceSelection, WatchList watchList) {
+        this(traceSelection, new SimpleStringProperty(""), Optional.of(watchList));
+        watchList.watchesProperty().subscribe(_ -> showStateCards());
     }
 
-    /// @param cardFilter the name of the only card that is shown; empty for all
-    public StateView(TraceSelection model, ObservableValue<String> cardFilter) {
-        this(model, cardFilter, Optional.empty());
+    /// @param onlyShownCardName the name of the only card that is shown; empty for all
+    public StateView(TraceSelection traceSelection, ObservableValue<String> onlyShownCardName) {
+        this(traceSelection, onlyShownCardName, Optional.empty());
     }
 
     private StateView(
-            TraceSelection model, ObservableValue<String> cardFilter, Optional<WatchList> watches) {
-        this.watches = watches;
-        this.model = model;
-        this.cardFilter = cardFilter;
+            TraceSelection traceSelection,
+            ObservableValue<String> onlyShownCardName,
+            Optional<WatchList> watchList) {
+        this.watchList = watchList;
+        this.traceSelection = traceSelection;
+        this.onlyShownCardName = onlyShownCardName;
         getStyleClass().add("state");
-        var changesOnly = new CheckBox("Changes only");
-        changesOnly.selectedProperty().bindBidirectional(model.onlyChangesProperty());
-        var header = new HBox(changesOnly);
+        var changesOnlyCheckBox = new CheckBox("Changes only");
+        changesOnlyCheckBox
+                .selectedProperty()
+                .bindBidirectional(traceSelection.showChangesOnlyProperty());
+        var header = new HBox(changesOnlyCheckBox);
         header.getStyleClass().add("tab-head");
-        cards.getStyleClass().add("cards");
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().add("cards-scroll");
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().addAll(header, scroll);
-        model.cardsProperty().subscribe(_ -> show());
-        model.onlyChangesProperty().subscribe(_ -> show());
-        cardFilter.subscribe(_ -> show());
-        sceneProperty().subscribe(_ -> Panes.afterLayout(this, this::revealChangedCard));
+        cardsBox.getStyleClass().add("cards");
+        scrollPane.setFitToWidth(true);
+        scrollPane.getStyleClass().add("cards-scroll");
+        VBox.setVgrow(scrollPane, Priority.ALWAYS);
+        getChildren().addAll(header, scrollPane);
+        traceSelection.stateCardsProperty().subscribe(_ -> showStateCards());
+        traceSelection.showChangesOnlyProperty().subscribe(_ -> showStateCards());
+        onlyShownCardName.subscribe(_ -> showStateCards());
+        sceneProperty().subscribe(_ -> Panes.runAfterLayout(this, this::revealChangedCard));
     }
 
-    private void show() {
-        var changesOnly = model.onlyChangesProperty().get() && model.selectedProperty().get() > 0;
-        var name = cardFilter.getValue();
-        cards.getChildren()
+    private void showStateCards() {
+        var showChangesOnly =
+                traceSelection.showChangesOnlyProperty().get()
+                        && traceSelection.selectedStateIndexProperty().get() > 0;
+        var shownCardName = onlyShownCardName.getValue();
+        cardsBox.getChildren()
                 .setAll(
-                        model.cardsProperty().get().stream()
-                                .filter(card -> name.isEmpty() || card.name().equals(name))
-                                .filter(card -> !changesOnly || card.changed())
-                                .map(card -> card(card, changesOnly))
+                        traceSelection.stateCardsProperty().get().stream()
+                                .filter(card ->
+                                        shownCardName.isEmpty()
+                                                || card.name().equals(shownCardName))
+                                .filter(card -> !showChangesOnly || card.hasChanges())
+                                .map(card -> createCardNode(card, showChangesOnly))
                                 .toList());
-        if (model.selectedProperty().get() == 0) {
-            scroll.setVvalue(0);
-        } else if (name.isEmpty()) {
-            Panes.afterLayout(this, this::revealChangedCard);
+        if (traceSelection.selectedStateIndexProperty().get() == 0) {
+            scrollPane.setVvalue(0);
+        } else if (shownCardName.isEmpty()) {
+            Panes.runAfterLayout(this, this::revealChangedCard);
         }
-        if (cards.getChildren().isEmpty() && !model.cardsProperty().get().isEmpty()) {
+        if (cardsBox.getChildren().isEmpty()
+                && !traceSelection.stateCardsProperty().get().isEmpty()) {
             var emptyLabel =
                     new Label(
-                            name.isEmpty()
+                            shownCardName.isEmpty()
                                     ? "This step changed no host state or variable."
-                                    : "This step did not change " + name + ".");
+                                    : "This step did not change " + shownCardName + ".");
             emptyLabel.getStyleClass().add("quiet");
-            cards.getChildren().add(emptyLabel);
+            cardsBox.getChildren().add(emptyLabel);
         }
     }
 
     /// Scrolls to the first host or other state panel that the selected step changed, unless
     /// it is already visible.
     private void revealChangedCard() {
-        cards.getChildren().stream()
+        cardsBox.getChildren().stream()
                 .filter(card -> card.getStyleClass().contains("card-changed"))
                 .findFirst()
                 .ifPresent(card -> {
-                    double viewportHeight = scroll.getViewportBounds().getHeight();
-                    double hiddenAmount = cards.getHeight() - viewportHeight;
-                    double top = card.getBoundsInParent().getMinY() - 10;
-                    double scrollOffset = scroll.getVvalue() * Math.max(0, hiddenAmount);
-                    double bottom = card.getBoundsInParent().getMaxY() + 10;
-                    if (hiddenAmount > 0
-                            && (top < scrollOffset || bottom > scrollOffset + viewportHeight)) {
-                        scroll.setVvalue(Math.clamp(top / hiddenAmount, 0, 1));
+                    double viewportHeight = scrollPane.getViewportBounds().getHeight();
+                    double scrollableHeight = cardsBox.getHeight() - viewportHeight;
+                    double cardTop = card.getBoundsInParent().getMinY() - 10;
+                    double scrollOffset = scrollPane.getVvalue() * Math.max(0, scrollableHeight);
+                    double cardBottom = card.getBoundsInParent().getMaxY() + 10;
+                    if (scrollableHeight > 0
+                            && (cardTop < scrollOffset
+                                    || cardBottom > scrollOffset + viewportHeight)) {
+                        scrollPane.setVvalue(Math.clamp(cardTop / scrollableHeight, 0, 1));
                     }
                 });
     }
 
-    private Node card(StateCard card, boolean changesOnly) {
-        var name = new Label(card.name());
-        name.getStyleClass().add("card-name");
-        if (card.role() >= 0) {
-            name.getStyleClass().add("lane-" + Math.floorMod(card.role(), 6));
+    private Node createCardNode(StateCard card, boolean showChangesOnly) {
+        var nameLabel = new Label(card.name());
+        nameLabel.getStyleClass().add("card-name");
+        if (card.roleIndex() >= 0) {
+            nameLabel.getStyleClass().add("lane-" + Math.floorMod(card.roleIndex(), 6));
         }
-        var header = new HBox(8, name, Panes.spacer());
-        if (card.changed()) {
-            var badge = new Label("changed");
-            badge.getStyleClass().add("badge-changed");
-            badge.setMinWidth(USE_PREF_SIZE);
-            header.getChildren().add(badge);
+        var header = new HBox(8, nameLabel, Panes.spacer());
+        if (card.hasChanges()) {
+            var changedBadge = new Label("changed");
+            changedBadge.getStyleClass().add("badge-changed");
+            changedBadge.setMinWidth(USE_PREF_SIZE);
+            header.getChildren().add(changedBadge);
         }
-        var box = new VBox(header, fields(card, changesOnly));
-        box.getStyleClass().add("card");
-        box.getStyleClass().add(card.changed() ? "card-changed" : "card-same");
-        return box;
+        var cardBox = new VBox(header, createFieldRows(card, showChangesOnly));
+        cardBox.getStyleClass().add("card");
+        cardBox.getStyleClass().add(card.hasChanges() ? "card-changed" : "card-same");
+        return cardBox;
     }
 
-    private Node fields(StateCard card, boolean changesOnly) {
-        var fields = card.fields();
-        var lines = new VBox();
-        lines.getStyleClass().add("fields");
-        int start = 0;
-        while (start < fields.size()) {
-            int end = start + 1;
-            while (end < fields.size()
-                    && areUnchangedSiblings(fields.get(start), fields.get(end))) {
-                end++;
+    private Node createFieldRows(StateCard card, boolean showChangesOnly) {
+        var fields = card.fieldDiffs();
+        var rowsBox = new VBox();
+        rowsBox.getStyleClass().add("fields");
+        int runStart = 0;
+        while (runStart < fields.size()) {
+            int runEnd = runStart + 1;
+            while (runEnd < fields.size()
+                    && areUnchangedSiblings(fields.get(runStart), fields.get(runEnd))) {
+                runEnd++;
             }
-            if (!changesOnly || fields.get(start).kind() != Field.Kind.SAME) {
-                addLines(card, fields.subList(start, end), lines);
+            if (!showChangesOnly
+                    || fields.get(runStart).changeKind() != FieldDiff.ChangeKind.SAME) {
+                addFieldRows(card, fields.subList(runStart, runEnd), rowsBox);
             }
-            start = end;
+            runStart = runEnd;
         }
         if (fields.isEmpty()) {
-            lines.getChildren().add(new TextFlow(text("no state", "field-same")));
+            rowsBox.getChildren().add(new TextFlow(styledText("no state", "field-same")));
         }
-        return lines;
+        return rowsBox;
     }
 
     /// Returns true if both fields are unchanged, and are nested at the same depth below the
     /// top level.
-    private static boolean areUnchangedSiblings(Field first, Field next) {
-        return first.depth() > 0
-                && next.depth() == first.depth()
-                && first.kind() == Field.Kind.SAME
-                && next.kind() == Field.Kind.SAME;
+    private static boolean areUnchangedSiblings(FieldDiff firstField, FieldDiff nextField) {
+        return firstField.nestingDepth() > 0
+                && nextField.nestingDepth() == firstField.nestingDepth()
+                && firstField.changeKind() == FieldDiff.ChangeKind.SAME
+                && nextField.changeKind() == FieldDiff.ChangeKind.SAME;
     }
 
     /// Adds a line for each field. If there are many, shows only the first and last few, with
     /// a link between them that reveals the rest.
-    private void addLines(StateCard card, List<Field> fields, VBox container) {
-        int hiddenAmount = fields.size() - 2 * EDGE_LINES;
-        if (hiddenAmount < EDGE_LINES) {
-            fields.forEach(field -> container.getChildren().add(line(card, field)));
+    private void addFieldRows(StateCard card, List<FieldDiff> fields, VBox container) {
+        int hiddenFieldCount = fields.size() - 2 * LINES_SHOWN_AT_EACH_END;
+        if (hiddenFieldCount < LINES_SHOWN_AT_EACH_END) {
+            fields.forEach(field -> container.getChildren().add(createFieldRow(card, field)));
             return;
         }
-        fields.subList(0, EDGE_LINES)
-                .forEach(field -> container.getChildren().add(line(card, field)));
-        var expandLink = new Hyperlink("%,d more".formatted(hiddenAmount));
+        fields.subList(0, LINES_SHOWN_AT_EACH_END)
+                .forEach(field -> container.getChildren().add(createFieldRow(card, field)));
+        var expandLink = new Hyperlink("%,d more".formatted(hiddenFieldCount));
         expandLink.getStyleClass().add("field-more");
-        var moreRow = new TextFlow(expandLink);
-        moreRow.setPadding(indentPadding(fields.getFirst()));
+        var expandLinkRow = new TextFlow(expandLink);
+        expandLinkRow.setPadding(indentPadding(fields.getFirst()));
         expandLink.setOnAction(_ -> {
-            int index = container.getChildren().indexOf(moreRow);
-            container.getChildren().remove(moreRow);
+            int insertIndex = container.getChildren().indexOf(expandLinkRow);
+            container.getChildren().remove(expandLinkRow);
             container
                     .getChildren()
                     .addAll(
-                            index,
-                            fields.subList(EDGE_LINES, EDGE_LINES + hiddenAmount).stream()
-                                    .map(field -> line(card, field))
+                            insertIndex,
+                            fields
+                                    .subList(
+                                            LINES_SHOWN_AT_EACH_END,
+                                            LINES_SHOWN_AT_EACH_END + hiddenFieldCount)
+                                    .stream()
+                                    .map(field -> createFieldRow(card, field))
                                     .toList());
         });
-        container.getChildren().add(moreRow);
-        fields.subList(EDGE_LINES + hiddenAmount, fields.size())
-                .forEach(field -> container.getChildren().add(line(card, field)));
+        container.getChildren().add(expandLinkRow);
+        fields.subList(LINES_SHOWN_AT_EACH_END + hiddenFieldCount, fields.size())
+                .forEach(field -> container.getChildren().add(createFieldRow(card, field)));
     }
 
-    private static Insets indentPadding(Field field) {
-        return new Insets(1, 6, 1, 6 + 14.0 * field.depth());
+    private static Insets indentPadding(FieldDiff field) {
+        return new Insets(1, 6, 1, 6 + 14.0 * field.nestingDepth());
     }
 
     /// Creates a line of text that shows a field's name, old value and new value.
-    private TextFlow line(StateCard card, Field field) {
-        var flow = new TextFlow();
-        var kind = "field-" + field.kind().name().toLowerCase(Locale.ROOT);
-        flow.getStyleClass().addAll("field", kind);
-        flow.setPadding(indentPadding(field));
-        var marker =
-                switch (field.kind()) {
+    private TextFlow createFieldRow(StateCard card, FieldDiff field) {
+        var textFlow = new TextFlow();
+        var kindStyleClass = "field-" + field.changeKind().name().toLowerCase(Locale.ROOT);
+        textFlow.getStyleClass().addAll("field", kindStyleClass);
+        textFlow.setPadding(indentPadding(field));
+        var changeMarker =
+                switch (field.changeKind()) {
                     case ADDED -> "+ ";
                     case REMOVED -> "− ";
                     case SAME, CHANGED -> "";
                 };
-        if (!marker.isEmpty()) {
-            flow.getChildren().add(text(marker, "field-sign"));
+        if (!changeMarker.isEmpty()) {
+            textFlow.getChildren().add(styledText(changeMarker, "field-sign"));
         }
         if (!field.name().isEmpty()) {
-            flow.getChildren().add(text(field.name() + "  ", "field-name"));
+            textFlow.getChildren().add(styledText(field.name() + "  ", "field-name"));
         }
-        field.before()
-                .ifPresent(old ->
-                        flow.getChildren()
+        field.oldValueText()
+                .ifPresent(oldValue ->
+                        textFlow.getChildren()
                                 .addAll(
-                                        text(truncate(old), "field-before"),
-                                        text(" → ", "field-sign")));
-        addValue(flow, field.value());
-        if (field.depth() == 0 && !field.name().isEmpty() && card.belongsToModel()) {
-            watches.ifPresent(watchList ->
-                    makeWatchable(flow, watchList, card.variableName() + "." + field.name()));
+                                        styledText(truncate(oldValue), "field-before"),
+                                        styledText(" → ", "field-sign")));
+        addValue(textFlow, field.valueText());
+        if (field.nestingDepth() == 0 && !field.name().isEmpty() && card.belongsToModel()) {
+            watchList.ifPresent(presentWatchList ->
+                    makeWatchable(
+                            textFlow,
+                            presentWatchList,
+                            card.watchVariableName() + "." + field.name()));
         }
-        return flow;
+        return textFlow;
     }
 
     /// Makes a click on the line add the field to the watch list, or remove it.
-    private void makeWatchable(TextFlow line, WatchList watches, String field) {
-        line.getStyleClass().add(watches.has(field) ? "field-pinned" : "field-free");
-        line.setOnMouseClicked(event -> {
+    private void makeWatchable(TextFlow fieldRow, WatchList watchList, String fieldExpression) {
+        fieldRow.getStyleClass()
+                .add(watchList.isWatched(fieldExpression) ? "field-pinned" : "field-free");
+        fieldRow.setOnMouseClicked(event -> {
             if (event.isStillSincePress()) { // A drag selects text instead.
-                watches.toggle(field);
+                watchList.toggleWatch(fieldExpression);
             }
         });
-        Tooltip.install(line.getChildren().getFirst(), watchTooltip);
+        Tooltip.install(fieldRow.getChildren().getFirst(), watchTooltip);
     }
 
     /// Appends a value to the line. A long value is truncated, with a link that expands it.
-    private static void addValue(TextFlow flow, String value) {
-        if (value.length() <= MAX_VALUE_LENGTH) {
-            flow.getChildren().add(text(value, "field-value"));
+    private static void addValue(TextFlow textFlow, String value) {
+        if (value.length() <= MAX_UNTRUNCATED_LENGTH) {
+            textFlow.getChildren().add(styledText(value, "field-value"));
             return;
         }
-        var start = text(value.substring(0, TRUNCATED_LENGTH) + "… ", "field-value");
+        var truncatedText = styledText(value.substring(0, TRUNCATED_LENGTH) + "… ", "field-value");
         var expandLink = new Hyperlink("%,d more".formatted(value.length() - TRUNCATED_LENGTH));
         expandLink.getStyleClass().add("field-more");
         expandLink.setOnAction(_ -> {
-            start.setText(value);
-            flow.getChildren().remove(expandLink);
+            truncatedText.setText(value);
+            textFlow.getChildren().remove(expandLink);
         });
-        flow.getChildren().addAll(start, expandLink);
+        textFlow.getChildren().addAll(truncatedText, expandLink);
     }
 
     private static String truncate(String text) {
-        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, TRUNCATED_LENGTH) + "…";
+        return text.length() <= MAX_UNTRUNCATED_LENGTH
+                ? text
+                : text.substring(0, TRUNCATED_LENGTH) + "…";
     }
 
-    private static Text text(String content, String styleClass) {
+    private static Text styledText(String content, String styleClass) {
         var text = new Text(content);
         text.getStyleClass().addAll("field-text", styleClass);
         return text;

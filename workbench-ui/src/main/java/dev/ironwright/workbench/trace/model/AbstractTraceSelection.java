@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -21,20 +21,20 @@ import java.util.TreeSet;
 /// A base class that holds the JavaFX properties of a displayed trace.
 public abstract class AbstractTraceSelection implements TraceSelection {
 
-    public final ReadOnlyIntegerWrapper selected = new ReadOnlyIntegerWrapper();
-    public final ReadOnlyObjectWrapper<List<StepRow>> steps =
+    public final ReadOnlyIntegerWrapper selectedStateIndex = new ReadOnlyIntegerWrapper();
+    public final ReadOnlyObjectWrapper<List<StepRow>> stepRows =
             new ReadOnlyObjectWrapper<>(List.of());
-    public final ReadOnlyObjectWrapper<Sequence> sequence =
-            new ReadOnlyObjectWrapper<>(Sequence.EMPTY);
-    public final ReadOnlyObjectWrapper<List<RepeatedSteps>> folded =
+    public final ReadOnlyObjectWrapper<SequenceDiagram> sequenceDiagram =
+            new ReadOnlyObjectWrapper<>(SequenceDiagram.EMPTY);
+    public final ReadOnlyObjectWrapper<List<RepeatedSteps>> collapsedRuns =
             new ReadOnlyObjectWrapper<>(List.of());
-    public final ReadOnlyIntegerWrapper divergence = new ReadOnlyIntegerWrapper(-1);
-    public final ReadOnlyObjectWrapper<List<StateCard>> cards =
+    public final ReadOnlyIntegerWrapper divergenceStepIndex = new ReadOnlyIntegerWrapper(-1);
+    public final ReadOnlyObjectWrapper<List<StateCard>> stateCards =
             new ReadOnlyObjectWrapper<>(List.of());
-    public final ReadOnlyObjectWrapper<List<PacketLine>> network =
+    public final ReadOnlyObjectWrapper<List<PacketLine>> packetLines =
             new ReadOnlyObjectWrapper<>(List.of());
-    final BooleanProperty onlyChanges = new SimpleBooleanProperty();
-    public final ReadOnlyBooleanWrapper failing = new ReadOnlyBooleanWrapper();
+    final BooleanProperty showChangesOnly = new SimpleBooleanProperty();
+    public final ReadOnlyBooleanWrapper endsInFailure = new ReadOnlyBooleanWrapper();
 
     private final ObservableSet<String> hiddenHosts = FXCollections.observableSet(new TreeSet<>());
 
@@ -44,59 +44,59 @@ public abstract class AbstractTraceSelection implements TraceSelection {
     }
 
     @Override
-    public ReadOnlyIntegerProperty selectedProperty() {
-        return selected.getReadOnlyProperty();
+    public ReadOnlyIntegerProperty selectedStateIndexProperty() {
+        return selectedStateIndex.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyObjectProperty<List<StepRow>> stepsProperty() {
-        return steps.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<StepRow>> stepRowsProperty() {
+        return stepRows.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyObjectProperty<Sequence> sequenceProperty() {
-        return sequence.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<SequenceDiagram> sequenceDiagramProperty() {
+        return sequenceDiagram.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyObjectProperty<List<RepeatedSteps>> foldedProperty() {
-        return folded.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<RepeatedSteps>> collapsedRunsProperty() {
+        return collapsedRuns.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyIntegerProperty divergenceProperty() {
-        return divergence.getReadOnlyProperty();
+    public ReadOnlyIntegerProperty divergenceStepIndexProperty() {
+        return divergenceStepIndex.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyObjectProperty<List<StateCard>> cardsProperty() {
-        return cards.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<StateCard>> stateCardsProperty() {
+        return stateCards.getReadOnlyProperty();
     }
 
     @Override
-    public ReadOnlyObjectProperty<List<PacketLine>> networkProperty() {
-        return network.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<PacketLine>> packetLinesProperty() {
+        return packetLines.getReadOnlyProperty();
     }
 
     @Override
-    public BooleanProperty onlyChangesProperty() {
-        return onlyChanges;
+    public BooleanProperty showChangesOnlyProperty() {
+        return showChangesOnly;
     }
 
     @Override
-    public ReadOnlyBooleanProperty failingProperty() {
-        return failing.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty endsInFailureProperty() {
+        return endsInFailure.getReadOnlyProperty();
     }
 
     /// Returns the state before the selected step, or before its run if that is collapsed.
     public final Optional<GlobalState> previousState(List<GlobalState> states) {
-        int index = selected.get();
-        int first =
-                folded.get().stream()
-                        .filter(it -> it.contains(index))
-                        .mapToInt(RepeatedSteps::first)
+        int stateIndex = selectedStateIndex.get();
+        int firstStepIndex =
+                collapsedRuns.get().stream()
+                        .filter(it -> it.contains(stateIndex))
+                        .mapToInt(RepeatedSteps::firstStepIndex)
                         .findFirst()
-                        .orElse(index);
-        return first == 0 ? Optional.empty() : Optional.of(states.get(first - 1));
+                        .orElse(stateIndex);
+        return firstStepIndex == 0 ? Optional.empty() : Optional.of(states.get(firstStepIndex - 1));
     }
 }

@@ -9,7 +9,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
-import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,26 +21,38 @@ import java.util.OptionalInt;
 /// A trace with the title and verdict needed to display it.
 ///
 /// @param title a short description, such as `violates Agreement`
-/// @param detail the violated claim and its arguments, or empty
+/// @param violationDetail the violated claim and its arguments, or empty
 /// @param specificationRun the specification's corresponding execution, for a refinement violation
-/// @param loop the 0-based index of the state where the cycle starts, for an infinite trace
+/// @param loopStartIndex the 0-based index of the state where the cycle starts, for an infinite
+///     trace
 public record DisplayedTrace(
-        Subject subject,
+        ConfiguredModel configuredModel,
         Trace trace,
-        Ending ending,
+        TraceOutcome outcome,
         String title,
-        String detail,
+        String violationDetail,
         Optional<AbstractRun> specificationRun,
-        OptionalInt loop) {
+        OptionalInt loopStartIndex) {
 
     /// Creates a finite trace without a specification's execution.
     public DisplayedTrace(
-            Subject subject, Trace trace, Ending ending, String title, String detail) {
-        this(subject, trace, ending, title, detail, Optional.empty(), OptionalInt.empty());
+            ConfiguredModel configuredModel,
+            Trace trace,
+            TraceOutcome outcome,
+            String title,
+            String violationDetail) {
+        this(
+                configuredModel,
+                trace,
+                outcome,
+                title,
+                violationDetail,
+                Optional.empty(),
+                OptionalInt.empty());
     }
 
     /// The outcome that a trace demonstrates.
-    public enum Ending {
+    public enum TraceOutcome {
         VIOLATED("violated"),
         /// A counterexample to induction, whose first state may be unreachable.
         NOT_INDUCTIVE("not-inductive"),
@@ -52,21 +64,21 @@ public record DisplayedTrace(
         /// The closest approach to an unreachable goal.
         CLOSEST_TO_GOAL("unreached");
 
-        private final String verdict;
+        private final String verdictName;
 
-        Ending(String verdict) {
-            this.verdict = verdict;
+        TraceOutcome(String verdictName) {
+            this.verdictName = verdictName;
         }
 
         /// Returns the verdict's name in trace files.
-        public String verdict() {
-            return verdict;
+        public String verdictName() {
+            return verdictName;
         }
 
         /// Returns the ending for a trace file's verdict, or [#REACHED] if it is unknown.
-        public static Ending of(String verdict) {
+        public static TraceOutcome of(String verdictName) {
             return Arrays.stream(values())
-                    .filter(each -> each.verdict.equals(verdict))
+                    .filter(candidate -> candidate.verdictName.equals(verdictName))
                     .findFirst()
                     .orElse(REACHED);
         }
@@ -75,65 +87,84 @@ public record DisplayedTrace(
     /// Returns true if the last state itself is the failure, which is not so for a liveness
     /// cycle.
     public boolean endsInFailure() {
-        int last = trace.length() - 1;
-        return switch (ending) {
+        int lastStateIndex = trace.length() - 1;
+        return switch (outcome) {
             case REACHED, CLOSEST_TO_GOAL -> false;
-            case LIVENESS_VIOLATED -> loop.orElse(last) == last;
+            case LIVENESS_VIOLATED -> loopStartIndex.orElse(lastStateIndex) == lastStateIndex;
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR -> true;
         };
     }
 
     /// Returns all traces of a check: the closest approaches to unreached goals, then the
     /// report's.
-    public static List<DisplayedTrace> of(Subject subject, LivenessReport result) {
+    public static List<DisplayedTrace> of(
+            ConfiguredModel configuredModel, LivenessReport checkReport) {
         var traces = new ArrayList<DisplayedTrace>();
-        result.obstacles()
-                .forEach(obstacle ->
-                        traces.add(of(subject, TitledTrace.of(subject.instance(), obstacle))));
-        traces.addAll(of(subject, result.report()));
+        checkReport
+                .goalObstacles()
+                .forEach(unreachedGoal ->
+                        traces.add(
+                                of(
+                                        configuredModel,
+                                        TitledTrace.of(
+                                                configuredModel.instance(), unreachedGoal))));
+        traces.addAll(of(configuredModel, checkReport.report()));
         return traces;
     }
 
     /// Returns a report's counterexample, if any, followed by the traces to its goals.
-    public static List<DisplayedTrace> of(Subject subject, Report report) {
+    public static List<DisplayedTrace> of(ConfiguredModel configuredModel, Report report) {
         var traces = new ArrayList<DisplayedTrace>();
-        of(subject, report.verdict()).ifPresent(traces::add);
+        of(configuredModel, report.verdict()).ifPresent(traces::add);
         report.goals().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(goal -> traces.add(reached(subject, goal.getKey(), goal.getValue())));
+                .forEach(goalEntry ->
+                        traces.add(
+                                reachingGoal(
+                                        configuredModel,
+                                        goalEntry.getKey(),
+                                        goalEntry.getValue())));
         return traces;
     }
 
     /// The counterexample of a verdict, when it has one.
-    public static Optional<DisplayedTrace> of(Subject subject, Verdict verdict) {
-        return TitledTrace.of(subject.instance(), verdict).map(it -> of(subject, it));
+    public static Optional<DisplayedTrace> of(ConfiguredModel configuredModel, Verdict verdict) {
+        return TitledTrace.of(configuredModel.instance(), verdict)
+                .map(it -> of(configuredModel, it));
     }
 
     /// Returns a trace of a report, for display.
-    public static DisplayedTrace of(Subject subject, TitledTrace it) {
+    public static DisplayedTrace of(ConfiguredModel configuredModel, TitledTrace titledTrace) {
         return new DisplayedTrace(
-                subject,
-                it.trace(),
-                Ending.of(it.verdict()),
-                it.title(),
-                it.detail(),
-                it.beside(),
-                it.loop());
+                configuredModel,
+                titledTrace.trace(),
+                TraceOutcome.of(titledTrace.verdictLabel()),
+                titledTrace.title(),
+                titledTrace.detail(),
+                titledTrace.specificationRun(),
+                titledTrace.loopStartIndex());
     }
 
     /// Returns a trace that reaches a goal.
-    public static DisplayedTrace reached(Subject subject, String goal, Trace trace) {
-        return of(subject, TitledTrace.reaching(goal, trace));
+    public static DisplayedTrace reachingGoal(
+            ConfiguredModel configuredModel, String goalName, Trace trace) {
+        return of(configuredModel, TitledTrace.reachingGoal(goalName, trace));
     }
 
     /// Returns the trace as the terminal prints it, below its title and command.
-    public String text() {
+    public String toTerminalText() {
         var lines =
-                new ArrayList<>(List.of(subject.name() + " " + title, detail, subject.command()));
+                new ArrayList<>(
+                        List.of(
+                                configuredModel.name() + " " + title,
+                                violationDetail,
+                                configuredModel.commandLine()));
         lines.removeIf(String::isEmpty);
         lines.add("");
         lines.addAll(
-                new TraceText(AnsiStyle.NONE).lines(TraceTree.of(trace, subject.instance()), loop));
+                new TraceText(AnsiStyle.NONE)
+                        .formatLines(
+                                TraceTree.of(trace, configuredModel.instance()), loopStartIndex));
         return String.join("\n", lines) + "\n";
     }
 }

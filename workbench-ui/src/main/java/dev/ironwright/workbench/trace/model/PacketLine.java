@@ -10,33 +10,38 @@ import java.util.Optional;
 
 /// A packet formatted for display.
 ///
-/// @param kind ADDED if the selected step sent it, REMOVED if it consumed it, otherwise SAME
-public record PacketLine(String source, String destination, String message, Field.Kind kind) {
+/// @param changeKind ADDED if the selected step sent it, REMOVED if it consumed it, otherwise SAME
+public record PacketLine(
+        String source, String destination, String messageText, FieldDiff.ChangeKind changeKind) {
 
     /// Returns a state's packets: those that the step sent, those it consumed, then the
     /// others.
-    public static List<PacketLine> of(Optional<GlobalState> before, GlobalState after) {
-        var addedPackets = new ArrayList<Packet<?>>(after.network());
-        var removedPackets = new ArrayList<Packet<?>>(before.orElse(after).network());
+    public static List<PacketLine> linesFor(
+            Optional<GlobalState> stateBefore, GlobalState stateAfter) {
+        var addedPackets = new ArrayList<Packet<?>>(stateAfter.network());
+        var removedPackets = new ArrayList<Packet<?>>(stateBefore.orElse(stateAfter).network());
         var unchangedPackets = new ArrayList<Packet<?>>();
-        for (var packet : before.orElse(after).network()) {
+        for (var packet : stateBefore.orElse(stateAfter).network()) {
             if (addedPackets.remove(packet)) {
                 removedPackets.remove(packet);
                 unchangedPackets.add(packet);
             }
         }
-        var lines = new ArrayList<PacketLine>();
-        addedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.ADDED)));
-        removedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.REMOVED)));
-        unchangedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.SAME)));
-        return lines;
+        var packetLines = new ArrayList<PacketLine>();
+        addedPackets.forEach(
+                packet -> packetLines.add(forPacket(packet, FieldDiff.ChangeKind.ADDED)));
+        removedPackets.forEach(
+                packet -> packetLines.add(forPacket(packet, FieldDiff.ChangeKind.REMOVED)));
+        unchangedPackets.forEach(
+                packet -> packetLines.add(forPacket(packet, FieldDiff.ChangeKind.SAME)));
+        return packetLines;
     }
 
-    private static PacketLine line(Packet<?> packet, Field.Kind kind) {
+    private static PacketLine forPacket(Packet<?> packet, FieldDiff.ChangeKind changeKind) {
         return new PacketLine(
                 packet.source().toString(),
                 packet.destination().toString(),
-                ValueText.call(packet.message()),
-                kind);
+                ValueText.formatAsCall(packet.message()),
+                changeKind);
     }
 }

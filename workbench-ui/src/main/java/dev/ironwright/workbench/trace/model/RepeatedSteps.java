@@ -6,78 +6,83 @@ import java.util.stream.Collectors;
 
 /// A run of repeating actions, such as heartbeats, that can be collapsed into one row.
 ///
-/// @param first the index of the first step
-/// @param last the index of the last step, inclusive
-/// @param actions the action names in one repetition
-public record RepeatedSteps(int first, int last, List<String> actions) {
+/// @param firstStepIndex the index of the first step
+/// @param lastStepIndex the index of the last step, inclusive
+/// @param actionNames the action names in one repetition
+public record RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> actionNames) {
 
     private static final int MAX_PERIOD = 8;
     private static final int MIN_REPETITIONS = 3;
-    private static final int MIN_STEPS = 10;
+    private static final int MIN_STEP_COUNT = 10;
 
     public RepeatedSteps {
-        actions = List.copyOf(actions);
+        actionNames = List.copyOf(actionNames);
     }
 
     /// Returns the runs of repeated steps, in order. The trace's last step is never part of
     /// one.
     public static List<RepeatedSteps> findAll(List<StepRow> rows) {
-        var names = rows.stream().map(row -> row.title().replaceFirst("\\(.*", "")).toList();
-        var runs = new ArrayList<RepeatedSteps>();
-        int start = 1;
-        while (start < names.size() - MIN_STEPS) {
-            int period = bestPeriod(names, start);
-            int length = repeatedLength(names, start, period);
-            if (length >= MIN_STEPS && length / period >= MIN_REPETITIONS) {
-                runs.add(
+        var stepActionNames =
+                rows.stream().map(row -> row.title().replaceFirst("\\(.*", "")).toList();
+        var repeatedRuns = new ArrayList<RepeatedSteps>();
+        int startIndex = 1;
+        while (startIndex < stepActionNames.size() - MIN_STEP_COUNT) {
+            int period = bestPeriod(stepActionNames, startIndex);
+            int runLength = repeatedLength(stepActionNames, startIndex, period);
+            if (runLength >= MIN_STEP_COUNT && runLength / period >= MIN_REPETITIONS) {
+                repeatedRuns.add(
                         new RepeatedSteps(
-                                start, start + length - 1, names.subList(start, start + period)));
-                start += length;
+                                startIndex,
+                                startIndex + runLength - 1,
+                                stepActionNames.subList(startIndex, startIndex + period)));
+                startIndex += runLength;
             } else {
-                start++;
+                startIndex++;
             }
         }
-        return runs;
+        return repeatedRuns;
     }
 
-    /// Finds the block of steps, starting at `from`, whose consecutive repetitions cover the
+    /// Finds the block of steps, starting at `startIndex`, whose consecutive repetitions cover the
     /// most steps. Returns the length of that block.
-    private static int bestPeriod(List<String> names, int from) {
-        int best = 1;
+    private static int bestPeriod(List<String> stepActionNames, int startIndex) {
+        int bestPeriod = 1;
         for (int period = 2; period <= MAX_PERIOD; period++) {
-            if (repeatedLength(names, from, period) > repeatedLength(names, from, best)) {
-                best = period;
+            if (repeatedLength(stepActionNames, startIndex, period)
+                    > repeatedLength(stepActionNames, startIndex, bestPeriod)) {
+                bestPeriod = period;
             }
         }
-        return best;
+        return bestPeriod;
     }
 
-    /// Returns how many steps, starting at `from`, consist of whole repetitions of the first
+    /// Returns how many steps, starting at `startIndex`, consist of whole repetitions of the first
     /// `period` steps.
-    private static int repeatedLength(List<String> names, int from, int period) {
-        int to = from + period;
-        while (to < names.size() - 1 && names.get(to).equals(names.get(to - period))) {
-            to++;
+    private static int repeatedLength(List<String> stepActionNames, int startIndex, int period) {
+        int endIndex = startIndex + period;
+        while (endIndex < stepActionNames.size() - 1
+                && stepActionNames.get(endIndex).equals(stepActionNames.get(endIndex - period))) {
+            endIndex++;
         }
-        return (to - from) / period * period;
+        return (endIndex - startIndex) / period * period;
     }
 
-    public boolean contains(int step) {
-        return first <= step && step <= last;
+    public boolean contains(int stepIndex) {
+        return firstStepIndex <= stepIndex && stepIndex <= lastStepIndex;
     }
 
     /// Returns a title such as `20 × Beat` or `13 × (Beat, Hear, Hear)`.
     public String title() {
-        var names = String.join(", ", actions);
-        return (last - first + 1) / actions.size()
+        var joinedNames = String.join(", ", actionNames);
+        return (lastStepIndex - firstStepIndex + 1) / actionNames.size()
                 + " × "
-                + (actions.size() == 1 ? names : "(" + names + ")");
+                + (actionNames.size() == 1 ? joinedNames : "(" + joinedNames + ")");
     }
 
     /// Returns the hosts that take these steps, separated by commas.
-    public String hosts(List<StepRow> rows) {
-        return rows.subList(first, last + 1).stream()
-                .map(StepRow::host)
+    public String joinedHostNames(List<StepRow> rows) {
+        return rows.subList(firstStepIndex, lastStepIndex + 1).stream()
+                .map(StepRow::hostName)
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));

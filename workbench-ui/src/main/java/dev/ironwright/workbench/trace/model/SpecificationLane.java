@@ -3,9 +3,9 @@ package dev.ironwright.workbench.trace.model;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.AbstractRun.Attempt;
 import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequence.Lane;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
 import dev.ironwright.protocols.Action;
 
 import java.util.ArrayList;
@@ -16,72 +16,83 @@ import java.util.stream.Collectors;
 /// Adds the specification's steps and states to the display of a refinement counterexample.
 public final class SpecificationLane {
 
-    private static final String NOT_ALLOWED = "not allowed";
-    private static final String STUTTER = "stuttering step";
+    private static final String NOT_ALLOWED_LABEL = "not allowed";
+    private static final String STUTTER_LABEL = "stuttering step";
 
-    private final AbstractRun run;
+    private final AbstractRun specificationRun;
 
-    public SpecificationLane(AbstractRun run) {
-        this.run = run;
+    public SpecificationLane(AbstractRun specificationRun) {
+        this.specificationRun = specificationRun;
     }
 
     /// Returns the diagram with an additional lane for the specification.
-    public Sequence addTo(Sequence diagram) {
+    public SequenceDiagram addTo(SequenceDiagram diagram) {
         var lanes = new ArrayList<>(diagram.lanes());
-        int roles = lanes.stream().mapToInt(Lane::role).max().orElse(-1) + 1;
-        lanes.add(new Lane("specification", roles));
-        var rows = new ArrayList<Row>();
-        int last = run.states().size() - 1;
-        for (int i = 1; i <= last; i++) {
-            var title = i == last ? NOT_ALLOWED : describeActions(i - 1);
-            if (!title.equals(STUTTER)) {
-                rows.add(new Row(i, lanes.size() - 1, title));
+        int roleCount = lanes.stream().mapToInt(Lane::roleIndex).max().orElse(-1) + 1;
+        lanes.add(new Lane("specification", roleCount));
+        var rows = new ArrayList<DiagramRow>();
+        int lastStateIndex = specificationRun.states().size() - 1;
+        for (int i = 1; i <= lastStateIndex; i++) {
+            var title = i == lastStateIndex ? NOT_ALLOWED_LABEL : describeActions(i - 1);
+            if (!title.equals(STUTTER_LABEL)) {
+                rows.add(new DiagramRow(i, lanes.size() - 1, title));
             }
         }
-        return new Sequence(lanes, diagram.rows(), diagram.arrows(), rows, diagram.loop());
+        return new SequenceDiagram(
+                lanes, diagram.rows(), diagram.arrows(), rows, diagram.loopStartRow());
     }
 
     /// Returns the card of the abstract state at this index. The last state also gets cards
     /// for the closest steps that the specification allows.
-    public List<StateCard> cards(int index) {
-        if (index >= run.states().size()) {
+    public List<StateCard> stateCardsAt(int stateIndex) {
+        if (stateIndex >= specificationRun.states().size()) {
             return List.of();
         }
-        var before =
-                index == 0 ? Optional.<Object>empty() : Optional.of(run.states().get(index - 1));
+        var stateBefore =
+                stateIndex == 0
+                        ? Optional.<Object>empty()
+                        : Optional.of(specificationRun.states().get(stateIndex - 1));
         var cards = new ArrayList<StateCard>();
-        cards.add(StateCard.ofVariables("specification", before, run.states().get(index)));
-        if (index == run.states().size() - 1) {
-            run.nearest().forEach(instantiator -> cards.add(allowedCard(instantiator)));
+        cards.add(
+                StateCard.ofVariables(
+                        "specification", stateBefore, specificationRun.states().get(stateIndex)));
+        if (stateIndex == specificationRun.states().size() - 1) {
+            specificationRun
+                    .nearest()
+                    .forEach(nearestAttempt -> cards.add(allowedStepCard(nearestAttempt)));
         }
         return cards;
     }
 
-    private StateCard allowedCard(Attempt instantiator) {
-        var name =
-                run.beginsWrong()
+    private StateCard allowedStepCard(Attempt nearestAttempt) {
+        var cardName =
+                specificationRun.beginsWrong()
                         ? "allowed initial state"
-                        : "allowed instead: " + describeActions(instantiator.actions());
+                        : "allowed instead: " + describeActions(nearestAttempt.actions());
         var fields =
-                instantiator.differences().stream()
+                nearestAttempt.differences().stream()
                         .map(it ->
-                                new Field(
+                                new FieldDiff(
                                         0,
                                         it.field(),
                                         it.allowed(),
                                         Optional.of(it.found()),
-                                        Field.Kind.CHANGED))
+                                        FieldDiff.ChangeKind.CHANGED))
                         .toList();
-        return new StateCard(name, -1, fields);
+        return new StateCard(cardName, -1, fields);
     }
 
-    private String describeActions(int step) {
-        return step < run.steps().size() ? describeActions(run.steps().get(step)) : STUTTER;
+    private String describeActions(int stepIndex) {
+        return stepIndex < specificationRun.steps().size()
+                ? describeActions(specificationRun.steps().get(stepIndex))
+                : STUTTER_LABEL;
     }
 
     private static String describeActions(List<Action<?>> actions) {
         return actions.isEmpty()
-                ? STUTTER
-                : actions.stream().map(ValueText::call).collect(Collectors.joining(", then "));
+                ? STUTTER_LABEL
+                : actions.stream()
+                        .map(ValueText::formatAsCall)
+                        .collect(Collectors.joining(", then "));
     }
 }

@@ -10,58 +10,69 @@ import java.util.Optional;
 
 /// The fields of one host, or the shared or ghost variables, compared with the previous state.
 ///
-/// @param role the index of the host's role, which selects its colour, or -1 for variables
-public record StateCard(String name, int role, List<Field> fields) {
+/// @param roleIndex the index of the host's role, which selects its colour, or -1 for variables
+public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) {
 
-    static final String SHARED = "shared variables";
-    static final String GHOST = "ghost variables";
+    static final String SHARED_CARD_NAME = "shared variables";
+    static final String GHOST_CARD_NAME = "ghost variables";
 
     /// Returns false for the cards of a specification.
     public boolean belongsToModel() {
-        return role >= 0 || name.equals(SHARED) || name.equals(GHOST);
+        return roleIndex >= 0 || name.equals(SHARED_CARD_NAME) || name.equals(GHOST_CARD_NAME);
     }
 
     /// Returns the card's name in watch expressions.
-    public String variableName() {
+    public String watchVariableName() {
         return switch (name) {
-            case SHARED -> WatchedExpression.SHARED;
-            case GHOST -> WatchedExpression.GHOST;
+            case SHARED_CARD_NAME -> WatchedExpression.SHARED_VARIABLE;
+            case GHOST_CARD_NAME -> WatchedExpression.GHOST_VARIABLE;
             default -> name;
         };
     }
 
-    public boolean changed() {
-        return Field.changed(fields);
+    public boolean hasChanges() {
+        return FieldDiff.anyChanged(fieldDiffs);
     }
 
     /// The cards of a state; without a state before, nothing has changed.
-    public static List<StateCard> of(Optional<GlobalState> before, GlobalState after) {
+    public static List<StateCard> cardsFor(
+            Optional<GlobalState> stateBefore, GlobalState stateAfter) {
         var cards = new ArrayList<StateCard>();
-        var roles = after.hosts().stream().map(host -> host.id().role()).distinct().toList();
-        for (var host : after.hosts()) {
-            var previousState = before.flatMap(state -> stateOf(host.id(), state));
+        var roles = stateAfter.hosts().stream().map(host -> host.id().role()).distinct().toList();
+        for (var host : stateAfter.hosts()) {
+            var previousState = stateBefore.flatMap(state -> hostStateOf(host.id(), state));
             cards.add(
                     new StateCard(
                             host.id().toString(),
                             roles.indexOf(host.id().role()),
-                            Field.compare(previousState, host.state())));
+                            FieldDiff.compareStates(previousState, host.state())));
         }
-        after.shared()
+        stateAfter
+                .shared()
                 .ifPresent(value ->
-                        cards.add(ofVariables(SHARED, before.flatMap(GlobalState::shared), value)));
-        after.ghost()
+                        cards.add(
+                                ofVariables(
+                                        SHARED_CARD_NAME,
+                                        stateBefore.flatMap(GlobalState::shared),
+                                        value)));
+        stateAfter
+                .ghost()
                 .ifPresent(value ->
-                        cards.add(ofVariables(GHOST, before.flatMap(GlobalState::ghost), value)));
+                        cards.add(
+                                ofVariables(
+                                        GHOST_CARD_NAME,
+                                        stateBefore.flatMap(GlobalState::ghost),
+                                        value)));
         return cards;
     }
 
-    static StateCard ofVariables(String name, Optional<Object> before, Object value) {
-        return new StateCard(name, -1, Field.compare(before, value));
+    static StateCard ofVariables(String name, Optional<Object> valueBefore, Object value) {
+        return new StateCard(name, -1, FieldDiff.compareStates(valueBefore, value));
     }
 
-    private static Optional<Object> stateOf(HostId id, GlobalState state) {
+    private static Optional<Object> hostStateOf(HostId hostId, GlobalState state) {
         return state.hosts().stream()
-                .filter(host -> host.id().equals(id))
+                .filter(host -> host.id().equals(hostId))
                 .findFirst()
                 .map(At::state);
     }

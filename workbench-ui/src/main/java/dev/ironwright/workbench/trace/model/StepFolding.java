@@ -8,64 +8,65 @@ import java.util.Set;
 /// Tracks which runs of repeated steps are collapsed. All are collapsed initially.
 public final class StepFolding {
 
-    private List<RepeatedSteps> repetitions = List.of();
-    private List<RepeatedSteps> folded = List.of();
-    private final Set<RepeatedSteps> unfolded = new HashSet<>();
+    private List<RepeatedSteps> repeatedRuns = List.of();
+    private List<RepeatedSteps> collapsedRuns = List.of();
+    private final Set<RepeatedSteps> expandedRuns = new HashSet<>();
 
-    public void load(List<StepRow> rows) {
-        repetitions = RepeatedSteps.findAll(rows);
-        update();
+    public void findRepeatedRuns(List<StepRow> rows) {
+        repeatedRuns = RepeatedSteps.findAll(rows);
+        updateCollapsedRuns();
     }
 
     public void clear() {
-        repetitions = List.of();
-        unfolded.clear();
-        update();
+        repeatedRuns = List.of();
+        expandedRuns.clear();
+        updateCollapsedRuns();
     }
 
     /// Returns the collapsed runs.
-    public List<RepeatedSteps> folded() {
-        return folded;
+    public List<RepeatedSteps> collapsedRuns() {
+        return collapsedRuns;
     }
 
     /// Returns the collapsed run that contains this step, if any.
-    public Optional<RepeatedSteps> foldedAt(int step) {
-        return find(folded, step);
+    public Optional<RepeatedSteps> collapsedRunAt(int stepIndex) {
+        return findRunContaining(collapsedRuns, stepIndex);
     }
 
     /// Returns the expanded run that contains this step, if any.
-    public Optional<RepeatedSteps> unfoldedAt(int step) {
-        return find(repetitions, step).filter(unfolded::contains);
+    public Optional<RepeatedSteps> expandedRunAt(int stepIndex) {
+        return findRunContaining(repeatedRuns, stepIndex).filter(expandedRuns::contains);
     }
 
-    private static Optional<RepeatedSteps> find(List<RepeatedSteps> candidates, int step) {
-        return candidates.stream().filter(it -> it.contains(step)).findFirst();
+    private static Optional<RepeatedSteps> findRunContaining(
+            List<RepeatedSteps> runs, int stepIndex) {
+        return runs.stream().filter(it -> it.contains(stepIndex)).findFirst();
     }
 
     /// Expands a run, and returns false if it was already expanded.
-    public boolean unfold(RepeatedSteps repetition) {
-        boolean changed = unfolded.add(repetition);
-        update();
-        return changed;
+    public boolean expandRun(RepeatedSteps repeatedRun) {
+        boolean wasCollapsed = expandedRuns.add(repeatedRun);
+        updateCollapsedRuns();
+        return wasCollapsed;
     }
 
-    public void fold(RepeatedSteps repetition) {
-        unfolded.remove(repetition);
-        update();
+    public void collapseRun(RepeatedSteps repeatedRun) {
+        expandedRuns.remove(repeatedRun);
+        updateCollapsedRuns();
     }
 
-    private void update() {
-        folded = repetitions.stream().filter(it -> !unfolded.contains(it)).toList();
+    private void updateCollapsedRuns() {
+        collapsedRuns = repeatedRuns.stream().filter(it -> !expandedRuns.contains(it)).toList();
     }
 
     /// Returns the rows to display. A collapsed run is represented by its last step.
-    public List<StepRow> visibleRows(List<StepRow> steps) {
-        return folded.isEmpty()
-                ? steps
-                : steps.stream()
+    public List<StepRow> visibleRows(List<StepRow> stepRows) {
+        return collapsedRuns.isEmpty()
+                ? stepRows
+                : stepRows.stream()
                         .filter(row ->
-                                foldedAt(row.index())
-                                        .filter(it -> it.last() != row.index())
+                                collapsedRunAt(row.stateIndex())
+                                        .filter(it -> it.lastStepIndex() != row.stateIndex())
                                         .isEmpty())
                         .toList();
     }

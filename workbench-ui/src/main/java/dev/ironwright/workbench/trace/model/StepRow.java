@@ -2,7 +2,7 @@ package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.HostId;
@@ -17,115 +17,143 @@ import java.util.stream.Collectors;
 
 /// One row of a trace's step list.
 ///
-/// @param index the index of the resulting state; 0 is the initial state
+/// @param stateIndex the index of the resulting state; 0 is the initial state
 /// @param title the action and its arguments
-/// @param host the acting host, or empty if there is none
-/// @param role the index of the host's role, which selects its colour, or -1
-/// @param detail the messages received and sent
-/// @param ending the trace's outcome, on the last row only
+/// @param hostName the acting host, or empty if there is none
+/// @param roleIndex the index of the host's role, which selects its colour, or -1
+/// @param messageDetail the messages received and sent
+/// @param outcome the trace's outcome, on the last row only
 /// @param inCycle whether the step is part of an infinite cycle
 public record StepRow(
-        int index,
+        int stateIndex,
         String title,
-        String host,
-        int role,
-        String detail,
-        Optional<DisplayedTrace.Ending> ending,
+        String hostName,
+        int roleIndex,
+        String messageDetail,
+        Optional<DisplayedTrace.TraceOutcome> outcome,
         boolean inCycle) {
 
     private StepRow(
-            int index,
+            int stateIndex,
             String title,
-            String host,
-            int role,
-            String detail,
-            Optional<DisplayedTrace.Ending> ending) {
-        this(index, title, host, role, detail, ending, false);
+            String hostName,
+            int roleIndex,
+            String messageDetail,
+            Optional<DisplayedTrace.TraceOutcome> outcome) {
+        this(stateIndex, title, hostName, roleIndex, messageDetail, outcome, false);
     }
 
     /// Returns the rows of a trace.
     ///
-    /// @param ending the outcome to show on the last row, if any
-    public static List<StepRow> of(
-            Trace trace, Instance instance, Optional<DisplayedTrace.Ending> ending) {
-        var calls = Calls.of(instance);
-        int last = trace.length() - 1;
-        var noEnding = Optional.<DisplayedTrace.Ending>empty();
+    /// @param outcome the outcome to show on the last row, if any
+    public static List<StepRow> rowsOf(
+            Trace trace, Instance instance, Optional<DisplayedTrace.TraceOutcome> outcome) {
+        var callFormatter = CallFormatter.of(instance);
+        int lastStateIndex = trace.length() - 1;
+        var noOutcome = Optional.<DisplayedTrace.TraceOutcome>empty();
         var rows = new ArrayList<StepRow>();
-        rows.add(new StepRow(0, initialTitle(ending), "", -1, "", last == 0 ? ending : noEnding));
-        for (int i = 1; i <= last; i++) {
-            rows.add(row(i, trace, calls, i == last ? ending : noEnding));
+        rows.add(
+                new StepRow(
+                        0,
+                        initialTitle(outcome),
+                        "",
+                        -1,
+                        "",
+                        lastStateIndex == 0 ? outcome : noOutcome));
+        for (int i = 1; i <= lastStateIndex; i++) {
+            rows.add(
+                    rowForStep(i, trace, callFormatter, i == lastStateIndex ? outcome : noOutcome));
         }
         return rows;
     }
 
     /// Returns the title of the first state of a trace with this ending.
-    public static String initialTitle(Optional<DisplayedTrace.Ending> ending) {
-        return ending.filter(it -> it == DisplayedTrace.Ending.NOT_INDUCTIVE).isPresent()
+    public static String initialTitle(Optional<DisplayedTrace.TraceOutcome> outcome) {
+        return outcome.filter(it -> it == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE).isPresent()
                 ? "Arbitrary state"
                 : "Initial state";
     }
 
     /// Marks the rows in the cycle of a lasso, with notes at the cycle's start and end.
-    public static List<StepRow> withCycle(List<StepRow> rows, int cycleStart) {
-        int last = rows.size() - 1;
-        if (cycleStart == last) {
+    public static List<StepRow> withCycle(List<StepRow> rows, int cycleStartIndex) {
+        int lastStateIndex = rows.size() - 1;
+        if (cycleStartIndex == lastStateIndex) {
             return rows.stream()
-                    .map(row -> row.index() == last ? row.withNote("↻ stutters forever") : row)
+                    .map(row ->
+                            row.stateIndex() == lastStateIndex
+                                    ? row.withNote("↻ stutters forever")
+                                    : row)
                     .toList();
         }
-        return rows.stream().map(row -> row.inLoop(cycleStart, last)).toList();
+        return rows.stream()
+                .map(row -> row.markedIfInCycle(cycleStartIndex, lastStateIndex))
+                .toList();
     }
 
     public StepRow withTitle(String newTitle) {
-        return new StepRow(index, newTitle, host, role, detail, ending, inCycle);
+        return new StepRow(
+                stateIndex, newTitle, hostName, roleIndex, messageDetail, outcome, inCycle);
     }
 
-    private StepRow inLoop(int cycleStart, int last) {
-        if (index <= cycleStart) {
+    private StepRow markedIfInCycle(int cycleStartIndex, int lastStateIndex) {
+        if (stateIndex <= cycleStartIndex) {
             return this;
         }
-        var cycleRow = new StepRow(index, title, host, role, detail, ending, true);
-        if (index == last) {
+        var cycleRow =
+                new StepRow(stateIndex, title, hostName, roleIndex, messageDetail, outcome, true);
+        if (stateIndex == lastStateIndex) {
             return cycleRow.withNote(
                     "↻ back to state "
-                            + TraceTree.number(cycleStart)
+                            + TraceTree.displayNumber(cycleStartIndex)
                             + ", repeating from step "
-                            + TraceTree.number(cycleStart + 1));
+                            + TraceTree.displayNumber(cycleStartIndex + 1));
         }
-        return index == cycleStart + 1 ? cycleRow.withNote("↻ start of the cycle") : cycleRow;
+        return stateIndex == cycleStartIndex + 1
+                ? cycleRow.withNote("↻ start of the cycle")
+                : cycleRow;
     }
 
     private StepRow withNote(String note) {
-        var detailWithNote = detail.isEmpty() ? note : detail + "\n" + note;
-        return new StepRow(index, title, host, role, detailWithNote, ending, inCycle);
+        var detailWithNote = messageDetail.isEmpty() ? note : messageDetail + "\n" + note;
+        return new StepRow(
+                stateIndex, title, hostName, roleIndex, detailWithNote, outcome, inCycle);
     }
 
-    private static StepRow row(
-            int index, Trace trace, Calls calls, Optional<DisplayedTrace.Ending> ending) {
-        return switch (trace.transitions().get(index - 1).step()) {
-            case Step.Taken(var host, var action, var received, var sent) ->
+    private static StepRow rowForStep(
+            int stateIndex,
+            Trace trace,
+            CallFormatter callFormatter,
+            Optional<DisplayedTrace.TraceOutcome> outcome) {
+        return switch (trace.transitions().get(stateIndex - 1).step()) {
+            case Step.Taken(var host, var action, var receivedPacket, var sentPackets) ->
                     new StepRow(
-                            index,
-                            calls.text(action),
+                            stateIndex,
+                            callFormatter.formatCall(action),
                             host.toString(),
-                            roles(trace).indexOf(host.role()),
-                            detail(received, sent),
-                            ending);
+                            roleNames(trace).indexOf(host.role()),
+                            describeMessages(receivedPacket, sentPackets),
+                            outcome);
             case Step.Shared(var action) ->
                     new StepRow(
-                            index,
-                            calls.text(action),
+                            stateIndex,
+                            callFormatter.formatCall(action),
                             sharedActionHostLabel(trace),
-                            roles(trace).size(),
+                            roleNames(trace).size(),
                             "",
-                            ending);
+                            outcome);
             case Step.Drop(var packet, _) ->
-                    new StepRow(index, "Packet lost", "", -1, describeLost(packet), ending);
+                    new StepRow(
+                            stateIndex, "Packet lost", "", -1, describeLostPacket(packet), outcome);
             case Step.Duplicate(var packet, _) ->
-                    new StepRow(index, "Packet duplicated", "", -1, describeLost(packet), ending);
-            case Step.Environmental environmental ->
-                    new StepRow(index, environmental.words(), "", -1, "", ending);
+                    new StepRow(
+                            stateIndex,
+                            "Packet duplicated",
+                            "",
+                            -1,
+                            describeLostPacket(packet),
+                            outcome);
+            case Step.Environmental environmentStep ->
+                    new StepRow(stateIndex, environmentStep.words(), "", -1, "", outcome);
         };
     }
 
@@ -135,23 +163,26 @@ public record StepRow(
         return trace.initial().hosts().isEmpty() ? "" : "shared";
     }
 
-    private static List<String> roles(Trace trace) {
+    private static List<String> roleNames(Trace trace) {
         return trace.initial().hosts().stream().map(host -> host.id().role()).distinct().toList();
     }
 
     /// Returns one line for each message that a step received or sent.
-    public static String detail(Optional<Packet<?>> received, List<Packet<?>> sent) {
-        var phrases = new ArrayList<String>();
-        received.ifPresent(packet ->
-                phrases.add("← " + packet.source() + "  " + ValueText.call(packet.message())));
-        sent.stream()
+    public static String describeMessages(
+            Optional<Packet<?>> receivedPacket, List<Packet<?>> sentPackets) {
+        var messageLines = new ArrayList<String>();
+        receivedPacket.ifPresent(packet ->
+                messageLines.add(
+                        "← " + packet.source() + "  " + ValueText.formatAsCall(packet.message())));
+        sentPackets.stream()
                 .collect(
                         Collectors.groupingBy(
-                                packet -> ValueText.call(packet.message()),
+                                packet -> ValueText.formatAsCall(packet.message()),
                                 LinkedHashMap::new,
                                 Collectors.mapping(Packet::destination, Collectors.toList())))
-                .forEach((message, to) -> phrases.add("→ " + formatHosts(to) + "  " + message));
-        return String.join("\n", phrases);
+                .forEach((message, destinations) ->
+                        messageLines.add("→ " + formatHosts(destinations) + "  " + message));
+        return String.join("\n", messageLines);
     }
 
     /// Formats hosts grouped by role, such as `acceptor0,1,2 learner0`.
@@ -166,12 +197,15 @@ public record StepRow(
                                         Collectors.joining(","))))
                 .entrySet()
                 .stream()
-                .map(role -> role.getKey() + role.getValue())
+                .map(roleEntry -> roleEntry.getKey() + roleEntry.getValue())
                 .collect(Collectors.joining(" "));
     }
 
-    public static String describeLost(Packet<?> packet) {
+    public static String describeLostPacket(Packet<?> packet) {
         return "✕ %s from %s to %s"
-                .formatted(ValueText.call(packet.message()), packet.source(), packet.destination());
+                .formatted(
+                        ValueText.formatAsCall(packet.message()),
+                        packet.source(),
+                        packet.destination());
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.model;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -15,34 +15,34 @@ import java.util.List;
 public interface TraceSelection {
 
     /// The selected state: 0 is the initial one, i the one after the i-th step.
-    ReadOnlyIntegerProperty selectedProperty();
+    ReadOnlyIntegerProperty selectedStateIndexProperty();
 
-    ReadOnlyObjectProperty<List<StepRow>> stepsProperty();
+    ReadOnlyObjectProperty<List<StepRow>> stepRowsProperty();
 
-    ReadOnlyObjectProperty<Sequence> sequenceProperty();
+    ReadOnlyObjectProperty<SequenceDiagram> sequenceDiagramProperty();
 
     /// The names of the hosts that the diagram omits. They stay hidden when the trace changes.
     ObservableSet<String> hiddenHosts();
 
     /// The collapsed runs of repeated steps.
-    ReadOnlyObjectProperty<List<RepeatedSteps>> foldedProperty();
+    ReadOnlyObjectProperty<List<RepeatedSteps>> collapsedRunsProperty();
 
     /// The first step that differs from the compared trace. It is -1 if unknown or if there is
     /// no comparison, and exceeds the number of steps if the traces are equal.
-    ReadOnlyIntegerProperty divergenceProperty();
+    ReadOnlyIntegerProperty divergenceStepIndexProperty();
 
     /// The state of every host, and the variables, at the selected step.
-    ReadOnlyObjectProperty<List<StateCard>> cardsProperty();
+    ReadOnlyObjectProperty<List<StateCard>> stateCardsProperty();
 
     /// The network at the selected step.
-    ReadOnlyObjectProperty<List<PacketLine>> networkProperty();
+    ReadOnlyObjectProperty<List<PacketLine>> packetLinesProperty();
 
     /// True if the state pane shows only the values that the step changed.
-    BooleanProperty onlyChangesProperty();
+    BooleanProperty showChangesOnlyProperty();
 
     /// True if the last state is a failure.
-    ReadOnlyBooleanProperty failingProperty();
+    ReadOnlyBooleanProperty endsInFailureProperty();
 
     /// Selects the state with this index. Does nothing if the index is out of range.
-    void select(int state);
+    void selectState(int stateIndex);
 }

@@ -18,9 +18,9 @@ public final class WatchList {
     private final Threads threads;
     private final ReadOnlyObjectWrapper<List<WatchedExpression>> watches =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<String>> selected =
+    private final ReadOnlyObjectWrapper<Optional<String>> selectedExpression =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private Optional<Loaded> model = Optional.empty();
+    private Optional<Loaded> currentModel = Optional.empty();
     private List<GlobalState> states = List.of();
 
     public WatchList(Threads threads) {
@@ -32,36 +32,36 @@ public final class WatchList {
     }
 
     /// The expression that the next-change and previous-change commands follow.
-    public ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
-        return selected.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<String>> selectedExpressionProperty() {
+        return selectedExpression.getReadOnlyProperty();
     }
 
-    public boolean has(String expression) {
-        return find(expression).isPresent();
+    public boolean isWatched(String expression) {
+        return findWatch(expression).isPresent();
     }
 
     /// Returns the selected expression with its values.
-    public Optional<WatchedExpression> selected() {
-        return selected.get().flatMap(this::find);
+    public Optional<WatchedExpression> selectedWatch() {
+        return selectedExpression.get().flatMap(this::findWatch);
     }
 
-    private Optional<WatchedExpression> find(String expression) {
+    private Optional<WatchedExpression> findWatch(String expression) {
         return watches.get().stream().filter(it -> it.expression().equals(expression)).findFirst();
     }
 
     public void select(String expression) {
-        selected.set(Optional.of(expression));
+        selectedExpression.set(Optional.of(expression));
     }
 
     /// Adds an expression unless it is present, and selects it.
     public void add(String expression) {
         var trimmedExpression = expression.strip();
         if (!trimmedExpression.isEmpty()) {
-            if (!has(trimmedExpression)) {
+            if (!isWatched(trimmedExpression)) {
                 watches.set(
                         Stream.concat(
                                         watches.get().stream(),
-                                        Stream.of(WatchedExpression.of(trimmedExpression)))
+                                        Stream.of(WatchedExpression.unevaluated(trimmedExpression)))
                                 .toList());
                 evaluate(trimmedExpression);
             }
@@ -72,20 +72,21 @@ public final class WatchList {
     public void remove(String expression) {
         watches.set(
                 watches.get().stream().filter(it -> !it.expression().equals(expression)).toList());
-        if (selected.get().filter(expression::equals).isPresent()) {
-            selected.set(watches.get().stream().map(WatchedExpression::expression).findFirst());
+        if (selectedExpression.get().filter(expression::equals).isPresent()) {
+            selectedExpression.set(
+                    watches.get().stream().map(WatchedExpression::expression).findFirst());
         }
     }
 
     /// Removes all expressions.
     public void clear() {
         watches.set(List.of());
-        selected.set(Optional.empty());
+        selectedExpression.set(Optional.empty());
     }
 
     /// Adds an expression, or removes it if it is present.
-    public void toggle(String expression) {
-        if (has(expression)) {
+    public void toggleWatch(String expression) {
+        if (isWatched(expression)) {
             remove(expression);
         } else {
             add(expression);
@@ -94,40 +95,44 @@ public final class WatchList {
 
     /// Evaluates all expressions in these states, in the background.
     public void evaluateAll(Loaded loadedModel, List<GlobalState> traceStates) {
-        model = Optional.of(loadedModel);
+        currentModel = Optional.of(loadedModel);
         states = traceStates;
         watches.set(
-                watches.get().stream().map(it -> WatchedExpression.of(it.expression())).toList());
+                watches.get().stream()
+                        .map(it -> WatchedExpression.unevaluated(it.expression()))
+                        .toList());
         watches.get().forEach(it -> evaluate(it.expression()));
     }
 
     private void evaluate(String expression) {
         var traceStates = states;
-        model.filter(_ -> !traceStates.isEmpty())
+        currentModel
+                .filter(_ -> !traceStates.isEmpty())
                 .ifPresent(loadedModel ->
                         threads.submit(
                                 () ->
                                         WatchedExpression.evaluate(
                                                 expression, loadedModel, traceStates),
-                                result -> storeResult(result, traceStates)));
+                                evaluatedWatch -> storeResult(evaluatedWatch, traceStates)));
     }
 
     /// Stores the computed values of a watch expression. Discards them if the watch was
     /// removed or another trace was opened meanwhile.
     @SuppressWarnings("ReferenceEquality")
-    private void storeResult(WatchedExpression result, List<GlobalState> traceStates) {
-        if (traceStates == states && has(result.expression())) {
-            var next = new ArrayList<>(watches.get());
-            next.replaceAll(it -> it.expression().equals(result.expression()) ? result : it);
-            watches.set(List.copyOf(next));
+    private void storeResult(WatchedExpression evaluatedWatch, List<GlobalState> traceStates) {
+        if (traceStates == states && isWatched(evaluatedWatch.expression())) {
+            var updatedWatches = new ArrayList<>(watches.get());
+            updatedWatches.replaceAll(it ->
+                    it.expression().equals(evaluatedWatch.expression()) ? evaluatedWatch : it);
+            watches.set(List.copyOf(updatedWatches));
         }
     }
 
     /// The values after a step, such as `server0.part  LEADER`.
-    public List<String> valuesAt(int step) {
+    public List<String> valuesAt(int stepIndex) {
         return watches.get().stream()
                 .flatMap(it ->
-                        it.valueAt(step).map(value -> it.expression() + "  " + value).stream())
+                        it.valueAt(stepIndex).map(value -> it.expression() + "  " + value).stream())
                 .toList();
     }
 }

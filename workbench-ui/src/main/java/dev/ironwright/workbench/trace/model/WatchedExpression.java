@@ -22,126 +22,138 @@ import java.util.stream.IntStream;
 
 /// A Java expression, such as `replica0.log.size()`, and its value in each state of a trace.
 ///
-/// @param values the values; empty until evaluated, or if the expression is invalid
-/// @param problem the compilation error, or empty
-public record WatchedExpression(String expression, List<String> values, String problem) {
+/// @param valuesByStep the values; empty until evaluated, or if the expression is invalid
+/// @param compileError the compilation error, or empty
+public record WatchedExpression(String expression, List<String> valuesByStep, String compileError) {
 
-    static final String SHARED = "shared";
-    static final String GHOST = "ghost";
-    private static final String NETWORK = "network";
+    static final String SHARED_VARIABLE = "shared";
+    static final String GHOST_VARIABLE = "ghost";
+    private static final String NETWORK_VARIABLE = "network";
 
     public WatchedExpression {
-        values = List.copyOf(values);
+        valuesByStep = List.copyOf(valuesByStep);
     }
 
     /// Returns an expression that has not been evaluated.
-    static WatchedExpression of(String expression) {
+    static WatchedExpression unevaluated(String expression) {
         return new WatchedExpression(expression, List.of(), "");
     }
 
     /// Its value after a step; empty where there is none.
-    public Optional<String> valueAt(int step) {
-        return step < values.size() ? Optional.of(values.get(step)) : Optional.empty();
+    public Optional<String> valueAt(int stepIndex) {
+        return stepIndex < valuesByStep.size()
+                ? Optional.of(valuesByStep.get(stepIndex))
+                : Optional.empty();
     }
 
     /// The next step that changes the value.
-    public OptionalInt changeAfter(int step) {
-        return IntStream.range(step + 1, values.size()).filter(this::changes).findFirst();
-    }
-
-    /// The last step before this one that changes the value.
-    public OptionalInt changeBefore(int step) {
-        return IntStream.iterate(Math.min(step, values.size()) - 1, i -> i > 0, i -> i - 1)
-                .filter(this::changes)
+    public OptionalInt nextChangeAfter(int stepIndex) {
+        return IntStream.range(stepIndex + 1, valuesByStep.size())
+                .filter(this::changesAt)
                 .findFirst();
     }
 
-    private boolean changes(int step) {
-        return !values.get(step).equals(values.get(step - 1));
+    /// The last step before this one that changes the value.
+    public OptionalInt lastChangeBefore(int stepIndex) {
+        return IntStream.iterate(
+                        Math.min(stepIndex, valuesByStep.size()) - 1, i -> i > 0, i -> i - 1)
+                .filter(this::changesAt)
+                .findFirst();
+    }
+
+    private boolean changesAt(int stepIndex) {
+        return !valuesByStep.get(stepIndex).equals(valuesByStep.get(stepIndex - 1));
     }
 
     /// Evaluates an expression in each state. May compile it, so call this in the background.
-    static WatchedExpression evaluate(String expression, Loaded model, List<GlobalState> states) {
+    static WatchedExpression evaluate(
+            String expression, Loaded loadedModel, List<GlobalState> states) {
         try {
-            var evaluator = fieldAccessor(expression, states.getFirst());
-            var value =
-                    evaluator.isPresent() ? evaluator.get() : compile(expression, model, states);
-            return new WatchedExpression(expression, texts(value, states), "");
+            var fieldReader = fieldAccessor(expression, states.getFirst());
+            var evaluator =
+                    fieldReader.isPresent()
+                            ? fieldReader.get()
+                            : compile(expression, loadedModel, states);
+            return new WatchedExpression(expression, formatValues(evaluator, states), "");
         } catch (LoadException e) {
             return new WatchedExpression(expression, List.of(), String.valueOf(e.getMessage()));
         }
     }
 
-    private static List<String> texts(
-            Function<GlobalState, @Nullable Object> value, List<GlobalState> states) {
-        var texts = new ArrayList<String>();
-        Object last = null;
+    private static List<String> formatValues(
+            Function<GlobalState, @Nullable Object> evaluator, List<GlobalState> states) {
+        var valueTexts = new ArrayList<String>();
+        Object previousValue = null;
         for (var state : states) {
-            Object current;
+            Object currentValue;
             try {
-                current = value.apply(state);
-            } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-                current = thrown.getClass(); // Exceptions of one class count as equal values.
-                texts.add("✕ " + thrown.getClass().getSimpleName() + message(thrown));
-                last = current;
+                currentValue = evaluator.apply(state);
+            } catch (RuntimeException | StackOverflowError | AssertionError failure) {
+                currentValue = failure.getClass(); // Exceptions of one class count as equal values.
+                valueTexts.add("✕ " + failure.getClass().getSimpleName() + messageSuffix(failure));
+                previousValue = currentValue;
                 continue;
             }
             // Most steps change little: equal values share one text.
-            texts.add(
-                    !texts.isEmpty() && Objects.equals(current, last)
-                            ? texts.getLast()
-                            : ValueText.of(current));
-            last = current;
+            valueTexts.add(
+                    !valueTexts.isEmpty() && Objects.equals(currentValue, previousValue)
+                            ? valueTexts.getLast()
+                            : ValueText.of(currentValue));
+            previousValue = currentValue;
         }
-        return texts;
+        return valueTexts;
     }
 
-    private static String message(Throwable thrown) {
-        return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
+    private static String messageSuffix(Throwable failure) {
+        return failure.getMessage() == null ? "" : ": " + failure.getMessage();
     }
 
     /// Returns a function that reads the field by reflection, if the expression has the form
     /// `variable.field`. Such expressions then need not be compiled.
     private static Optional<Function<GlobalState, @Nullable Object>> fieldAccessor(
-            String expression, GlobalState first) {
-        var names = expression.split("\\.", -1);
-        if (names.length != 2 || !(variables(first).get(names[0]) instanceof Record record)) {
+            String expression, GlobalState firstState) {
+        var nameSegments = expression.split("\\.", -1);
+        if (nameSegments.length != 2
+                || !(variableValues(firstState).get(nameSegments[0])
+                        instanceof Record variableRecord)) {
             return Optional.empty();
         }
-        return Records.components(record.getClass()).stream()
-                .filter(each -> each.getName().equals(names[1]))
+        return Records.components(variableRecord.getClass()).stream()
+                .filter(component -> component.getName().equals(nameSegments[1]))
                 .findFirst()
-                .map(each ->
+                .map(component ->
                         state ->
                                 Records.get(
-                                        each,
+                                        component,
                                         (Record)
                                                 Objects.requireNonNull(
-                                                        variables(state).get(names[0]))));
+                                                        variableValues(state)
+                                                                .get(nameSegments[0]))));
     }
 
     private static Function<GlobalState, @Nullable Object> compile(
-            String expression, Loaded model, List<GlobalState> states) {
-        var types = new LinkedHashMap<String, String>();
-        variables(states.getFirst()).forEach((name, value) -> types.put(name, type(name, value)));
-        var evaluator = StateExpression.compile(model, expression, types);
-        return state -> evaluator.valueOf(List.copyOf(variables(state).values()));
+            String expression, Loaded loadedModel, List<GlobalState> states) {
+        var typesByVariable = new LinkedHashMap<String, String>();
+        variableValues(states.getFirst())
+                .forEach((name, value) -> typesByVariable.put(name, javaTypeName(name, value)));
+        var evaluator = StateExpression.compile(loadedModel, expression, typesByVariable);
+        return state -> evaluator.valueOf(List.copyOf(variableValues(state).values()));
     }
 
-    private static String type(String name, Object value) {
-        return name.equals(NETWORK)
+    private static String javaTypeName(String name, Object value) {
+        return name.equals(NETWORK_VARIABLE)
                 ? "java.util.List<" + Packet.class.getName() + "<?>>"
                 : Optional.ofNullable(value.getClass().getCanonicalName()).orElse("Object");
     }
 
     /// Returns the variables that an expression can use: each host, `shared`, `ghost` and
     /// `network`.
-    private static Map<String, Object> variables(GlobalState state) {
-        var variables = new LinkedHashMap<String, Object>();
-        state.hosts().forEach(host -> variables.put(host.id().toString(), host.state()));
-        state.shared().ifPresent(it -> variables.put(SHARED, it));
-        state.ghost().ifPresent(it -> variables.put(GHOST, it));
-        variables.put(NETWORK, state.network());
-        return variables;
+    private static Map<String, Object> variableValues(GlobalState state) {
+        var valuesByVariable = new LinkedHashMap<String, Object>();
+        state.hosts().forEach(host -> valuesByVariable.put(host.id().toString(), host.state()));
+        state.shared().ifPresent(it -> valuesByVariable.put(SHARED_VARIABLE, it));
+        state.ghost().ifPresent(it -> valuesByVariable.put(GHOST_VARIABLE, it));
+        valuesByVariable.put(NETWORK_VARIABLE, state.network());
+        return valuesByVariable;
     }
 }

@@ -14,73 +14,83 @@ import java.awt.geom.Point2D;
 import java.util.List;
 
 /// A [Pen] that draws on a JavaFX canvas.
-record CanvasPen(GraphicsContext g) implements Pen {
+record CanvasPen(GraphicsContext graphics) implements Pen {
 
     @Override
-    public void line(Point2D from, Point2D to, double width, boolean dashed, Color colour) {
-        stroke(colour, width);
-        if (dashed) {
-            g.setLineDashes(5, 4);
+    public void drawLine(
+            Point2D startPoint,
+            Point2D endPoint,
+            double strokeWidth,
+            boolean isDashed,
+            Color colour) {
+        setStroke(colour, strokeWidth);
+        if (isDashed) {
+            graphics.setLineDashes(5, 4);
         }
-        g.strokeLine(from.getX(), from.getY(), to.getX(), to.getY());
-        g.setLineDashes();
+        graphics.strokeLine(startPoint.getX(), startPoint.getY(), endPoint.getX(), endPoint.getY());
+        graphics.setLineDashes();
     }
 
     @Override
-    public void path(List<Point2D> points, double width, Color colour) {
-        stroke(colour, width);
-        g.strokePolyline(xs(points), ys(points), points.size());
+    public void drawPolyline(List<Point2D> points, double strokeWidth, Color colour) {
+        setStroke(colour, strokeWidth);
+        graphics.strokePolyline(xCoordinates(points), yCoordinates(points), points.size());
     }
 
     @Override
-    public void shape(List<Point2D> corners, Color fill) {
-        g.setFill(paint(fill));
-        g.fillPolygon(xs(corners), ys(corners), corners.size());
+    public void fillPolygon(List<Point2D> corners, Color fillColour) {
+        graphics.setFill(toFxPaint(fillColour));
+        graphics.fillPolygon(xCoordinates(corners), yCoordinates(corners), corners.size());
     }
 
     @Override
-    public void box(Bounds position, Color fill, Color border) {
-        g.setFill(paint(fill));
-        g.fillRoundRect(position.x(), position.y(), position.width(), position.height(), 8, 8);
-        stroke(border, 1);
-        g.strokeRoundRect(position.x(), position.y(), position.width(), position.height(), 8, 8);
+    public void drawRoundedBox(Bounds bounds, Color fillColour, Color borderColour) {
+        graphics.setFill(toFxPaint(fillColour));
+        graphics.fillRoundRect(bounds.x(), bounds.y(), bounds.width(), bounds.height(), 8, 8);
+        setStroke(borderColour, 1);
+        graphics.strokeRoundRect(bounds.x(), bounds.y(), bounds.width(), bounds.height(), 8, 8);
     }
 
     @Override
-    public void oval(Bounds position, Color fill, Color border) {
-        g.setFill(paint(fill));
-        g.fillOval(position.x(), position.y(), position.width(), position.height());
-        stroke(border, 1);
-        g.strokeOval(position.x(), position.y(), position.width(), position.height());
+    public void drawOval(Bounds bounds, Color fillColour, Color borderColour) {
+        graphics.setFill(toFxPaint(fillColour));
+        graphics.fillOval(bounds.x(), bounds.y(), bounds.width(), bounds.height());
+        setStroke(borderColour, 1);
+        graphics.strokeOval(bounds.x(), bounds.y(), bounds.width(), bounds.height());
     }
 
     @Override
-    public void text(String text, Point2D position, Type type, String fullText) {
-        g.setFont(type.bold() ? Fonts.strong(type.size()) : Fonts.text(type.size()));
-        g.setFill(paint(type.colour()));
-        g.setTextBaseline(VPos.CENTER);
-        g.setTextAlign(
-                type.anchor() == 0
+    public void drawText(String text, Point2D position, TextStyle textStyle, String fullText) {
+        graphics.setFont(
+                textStyle.isBold()
+                        ? Fonts.semiBoldFont(textStyle.fontSize())
+                        : Fonts.regularFont(textStyle.fontSize()));
+        graphics.setFill(toFxPaint(textStyle.colour()));
+        graphics.setTextBaseline(VPos.CENTER);
+        graphics.setTextAlign(
+                textStyle.horizontalAnchor() == 0
                         ? TextAlignment.LEFT
-                        : type.anchor() == 1 ? TextAlignment.RIGHT : TextAlignment.CENTER);
-        g.fillText(text, position.getX(), position.getY());
+                        : textStyle.horizontalAnchor() == 1
+                                ? TextAlignment.RIGHT
+                                : TextAlignment.CENTER);
+        graphics.fillText(text, position.getX(), position.getY());
     }
 
-    private void stroke(Color colour, double width) {
-        g.setStroke(paint(colour));
-        g.setLineWidth(width);
-        g.setLineCap(StrokeLineCap.BUTT);
+    private void setStroke(Color colour, double strokeWidth) {
+        graphics.setStroke(toFxPaint(colour));
+        graphics.setLineWidth(strokeWidth);
+        graphics.setLineCap(StrokeLineCap.BUTT);
     }
 
-    private static double[] xs(List<Point2D> points) {
+    private static double[] xCoordinates(List<Point2D> points) {
         return points.stream().mapToDouble(Point2D::getX).toArray();
     }
 
-    private static double[] ys(List<Point2D> points) {
+    private static double[] yCoordinates(List<Point2D> points) {
         return points.stream().mapToDouble(Point2D::getY).toArray();
     }
 
-    private static Paint paint(Color colour) {
+    private static Paint toFxPaint(Color colour) {
         return javafx.scene.paint.Color.rgb(colour.getRed(), colour.getGreen(), colour.getBlue());
     }
 }

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.trace.sequence;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
 import dev.ironwright.invariants.report.diagram.VisibleSequence;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.TraceSelection;
@@ -21,143 +21,177 @@ public final class CondensedSequence {
     private CondensedSequence() {}
 
     /// Returns the diagram that is displayed for a trace.
-    public static VisibleSequence of(TraceSelection trace) {
-        var fullSequence = trace.sequenceProperty().get();
-        var visible = of(fullSequence, trace.hiddenHosts(), trace.foldedProperty().get());
-        boolean showsLastStep = visible.row(fullSequence.rows().size() - 1) >= 0;
-        return visible.withFailing(trace.failingProperty().get() && showsLastStep);
+    public static VisibleSequence of(TraceSelection traceSelection) {
+        var fullSequence = traceSelection.sequenceDiagramProperty().get();
+        var visibleSequence =
+                of(
+                        fullSequence,
+                        traceSelection.hiddenHosts(),
+                        traceSelection.collapsedRunsProperty().get());
+        boolean showsLastStep = visibleSequence.rowOfStep(fullSequence.rows().size() - 1) >= 0;
+        return visibleSequence.withEndsInError(
+                traceSelection.endsInFailureProperty().get() && showsLastStep);
     }
 
     /// @param hiddenHosts the names of lanes
     static VisibleSequence of(
-            Sequence fullSequence, Set<String> hiddenHosts, List<RepeatedSteps> folded) {
-        if (folded.isEmpty()
+            SequenceDiagram fullSequence,
+            Set<String> hiddenHosts,
+            List<RepeatedSteps> collapsedRuns) {
+        if (collapsedRuns.isEmpty()
                 && fullSequence.lanes().stream().noneMatch(it -> hiddenHosts.contains(it.name()))) {
             return VisibleSequence.of(fullSequence);
         }
-        return new Selection(fullSequence, hiddenHosts, folded).condensed();
+        return new SequenceCondenser(fullSequence, hiddenHosts, collapsedRuns)
+                .buildVisibleSequence();
     }
 
     /// Selects and renumbers the visible lanes and rows of a sequence diagram.
-    private static final class Selection {
+    private static final class SequenceCondenser {
 
-        private final Sequence fullSequence;
-        private final List<RepeatedSteps> folded;
-        private final int[] lanes;
-        private final int[] rows;
-        private final List<Row> visibleRows = new ArrayList<>();
-        private final ImmutableIntArray.Builder steps = ImmutableIntArray.builder();
+        private final SequenceDiagram fullSequence;
+        private final List<RepeatedSteps> collapsedRuns;
+        private final int[] visibleLaneIndexes;
+        private final int[] rowIndexByStep;
+        private final List<DiagramRow> visibleRows = new ArrayList<>();
+        private final ImmutableIntArray.Builder stepIndexByRow = ImmutableIntArray.builder();
 
-        Selection(Sequence fullSequence, Set<String> hiddenHosts, List<RepeatedSteps> folded) {
+        SequenceCondenser(
+                SequenceDiagram fullSequence,
+                Set<String> hiddenHosts,
+                List<RepeatedSteps> collapsedRuns) {
             this.fullSequence = fullSequence;
-            this.folded = folded;
-            lanes = new int[fullSequence.lanes().size()];
-            int lane = 0;
-            for (int i = 0; i < lanes.length; i++) {
-                lanes[i] = hiddenHosts.contains(fullSequence.lanes().get(i).name()) ? -1 : lane++;
+            this.collapsedRuns = collapsedRuns;
+            visibleLaneIndexes = new int[fullSequence.lanes().size()];
+            int nextLaneIndex = 0;
+            for (int i = 0; i < visibleLaneIndexes.length; i++) {
+                visibleLaneIndexes[i] =
+                        hiddenHosts.contains(fullSequence.lanes().get(i).name())
+                                ? -1
+                                : nextLaneIndex++;
             }
-            rows = new int[fullSequence.rows().size() + 1];
-            numberRows();
+            rowIndexByStep = new int[fullSequence.rows().size() + 1];
+            assignRows();
         }
 
         /// Assigns diagram rows to the steps. A collapsed group of repeated steps shares one
         /// row, and steps of hidden hosts get none.
-        private void numberRows() {
-            var next = folded.iterator();
-            var repetition = next.hasNext() ? next.next() : null;
+        private void assignRows() {
+            var runIterator = collapsedRuns.iterator();
+            var collapsedRun = runIterator.hasNext() ? runIterator.next() : null;
             for (var row : fullSequence.rows()) {
-                int step = row.index();
-                rows[step] = visibleRows.size();
-                if (repetition != null && repetition.contains(step)) {
-                    if (step == repetition.last()) {
-                        add(repetition);
-                        repetition = next.hasNext() ? next.next() : null;
+                int stepIndex = row.index();
+                rowIndexByStep[stepIndex] = visibleRows.size();
+                if (collapsedRun != null && collapsedRun.contains(stepIndex)) {
+                    if (stepIndex == collapsedRun.lastStepIndex()) {
+                        addRow(collapsedRun);
+                        collapsedRun = runIterator.hasNext() ? runIterator.next() : null;
                     }
-                } else if (!isHidden(row.lane())) {
-                    add(step, row.lane(), row.title());
+                } else if (!isLaneHidden(row.laneIndex())) {
+                    addRow(stepIndex, row.laneIndex(), row.title());
                 }
             }
-            rows[fullSequence.rows().size()] = visibleRows.size();
+            rowIndexByStep[fullSequence.rows().size()] = visibleRows.size();
         }
 
-        private boolean isHidden(int lane) {
-            return lane >= 0 && lanes[lane] < 0;
+        private boolean isLaneHidden(int laneIndex) {
+            return laneIndex >= 0 && visibleLaneIndexes[laneIndex] < 0;
         }
 
         /// Adds one diagram row for a collapsed group of repeated steps. If a single host
         /// takes all these steps, the row is drawn in that host's lane.
-        private void add(RepeatedSteps repetition) {
-            var hosts =
-                    fullSequence.rows().subList(repetition.first(), repetition.last() + 1).stream()
-                            .map(Row::lane)
+        private void addRow(RepeatedSteps collapsedRun) {
+            var hostLanes =
+                    fullSequence
+                            .rows()
+                            .subList(
+                                    collapsedRun.firstStepIndex(), collapsedRun.lastStepIndex() + 1)
+                            .stream()
+                            .map(DiagramRow::laneIndex)
                             .distinct()
                             .toList();
-            if (!hosts.stream().allMatch(this::isHidden)) {
-                add(
-                        repetition.last(),
-                        hosts.size() == 1 ? hosts.getFirst() : -1,
-                        repetition.title());
+            if (!hostLanes.stream().allMatch(this::isLaneHidden)) {
+                addRow(
+                        collapsedRun.lastStepIndex(),
+                        hostLanes.size() == 1 ? hostLanes.getFirst() : -1,
+                        collapsedRun.title());
             }
         }
 
-        private void add(int step, int lane, String title) {
-            visibleRows.add(new Row(visibleRows.size(), lane < 0 ? -1 : lanes[lane], title));
-            steps.add(step);
+        private void addRow(int stepIndex, int laneIndex, String title) {
+            visibleRows.add(
+                    new DiagramRow(
+                            visibleRows.size(),
+                            laneIndex < 0 ? -1 : visibleLaneIndexes[laneIndex],
+                            title));
+            stepIndexByRow.add(stepIndex);
         }
 
-        VisibleSequence condensed() {
+        VisibleSequence buildVisibleSequence() {
             var visibleLanes =
-                    IntStream.range(0, lanes.length)
-                            .filter(i -> lanes[i] >= 0)
+                    IntStream.range(0, visibleLaneIndexes.length)
+                            .filter(i -> visibleLaneIndexes[i] >= 0)
                             .mapToObj(fullSequence.lanes()::get)
                             .toList();
-            var loop =
-                    fullSequence.loop().isPresent()
-                            ? OptionalInt.of(rows[fullSequence.loop().getAsInt()])
+            var loopStartRow =
+                    fullSequence.loopStartRow().isPresent()
+                            ? OptionalInt.of(rowIndexByStep[fullSequence.loopStartRow().getAsInt()])
                             : OptionalInt.empty();
             return new VisibleSequence(
-                    new Sequence(visibleLanes, visibleRows, arrows(), specificationRows(), loop),
-                    steps.build(),
+                    new SequenceDiagram(
+                            visibleLanes,
+                            visibleRows,
+                            visibleArrows(),
+                            specificationRows(),
+                            loopStartRow),
+                    stepIndexByRow.build(),
                     false);
         }
 
-        private List<Arrow> arrows() {
+        private List<Arrow> visibleArrows() {
             return fullSequence.arrows().stream()
-                    .filter(it -> lanes[it.from()] >= 0 && lanes[it.to()] >= 0)
-                    .filter(it -> !isInsideFold(it))
+                    .filter(it ->
+                            visibleLaneIndexes[it.senderLane()] >= 0
+                                    && visibleLaneIndexes[it.receiverLane()] >= 0)
+                    .filter(it -> !isInsideCollapsedRun(it))
                     .map(it ->
                             new Arrow(
                                     it.label(),
-                                    lanes[it.from()],
-                                    rows[it.sentAt()],
-                                    lanes[it.to()],
-                                    rows[it.endsAt()],
-                                    it.fate()))
+                                    visibleLaneIndexes[it.senderLane()],
+                                    rowIndexByStep[it.sendRow()],
+                                    visibleLaneIndexes[it.receiverLane()],
+                                    rowIndexByStep[it.endRow()],
+                                    it.outcome()))
                     .toList();
         }
 
         /// Returns true if a packet's arrow is hidden by a collapsed group of steps. That is
         /// the case if the packet is sent within the group, and either its arrow also ends
         /// there or it stays in flight until the trace ends.
-        private boolean isInsideFold(Arrow arrow) {
-            return folded.stream()
+        private boolean isInsideCollapsedRun(Arrow arrow) {
+            return collapsedRuns.stream()
                     .anyMatch(it ->
-                            it.contains(arrow.sentAt())
-                                    && (it.contains(arrow.endsAt())
-                                            || arrow.fate() == Sequence.Fate.PENDING));
+                            it.contains(arrow.sendRow())
+                                    && (it.contains(arrow.endRow())
+                                            || arrow.outcome()
+                                                    == SequenceDiagram.PacketOutcome.PENDING));
         }
 
-        private List<Row> specificationRows() {
-            return fullSequence.beside().stream()
-                    .filter(row -> lanes[row.lane()] >= 0)
-                    .filter(row -> folded.stream().noneMatch(it -> it.contains(row.index())))
-                    .filter(row -> isShown(row.index()))
-                    .map(row -> new Row(rows[row.index()], lanes[row.lane()], row.title()))
+        private List<DiagramRow> specificationRows() {
+            return fullSequence.specificationRows().stream()
+                    .filter(row -> visibleLaneIndexes[row.laneIndex()] >= 0)
+                    .filter(row -> collapsedRuns.stream().noneMatch(it -> it.contains(row.index())))
+                    .filter(row -> isStepShown(row.index()))
+                    .map(row ->
+                            new DiagramRow(
+                                    rowIndexByStep[row.index()],
+                                    visibleLaneIndexes[row.laneIndex()],
+                                    row.title()))
                     .toList();
         }
 
-        private boolean isShown(int step) {
-            return rows[step] < rows[step + 1];
+        private boolean isStepShown(int stepIndex) {
+            return rowIndexByStep[stepIndex] < rowIndexByStep[stepIndex + 1];
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import static dev.ironwright.invariants.report.diagram.SequenceLayout.HEADER;
+import static dev.ironwright.invariants.report.diagram.SequenceLayout.HEADER_HEIGHT;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceLayout;
 import dev.ironwright.invariants.report.diagram.SequenceLayout.Label;
 import dev.ironwright.invariants.report.diagram.VisibleSequence;
@@ -12,10 +12,15 @@ import java.util.Optional;
 
 /// The scroll position and zoom factor of a sequence diagram in a pane.
 ///
-/// @param width the pane's width, in the window's units like `height`
-/// @param x the horizontal scroll position, in the layout's units like `y`
+/// @param paneWidth the pane's width, in the window's units like `paneHeight`
+/// @param scrollX the horizontal scroll position, in the layout's units like `scrollY`
 record Viewport(
-        SequenceLayout layout, double width, double height, double zoom, double x, double y) {
+        SequenceLayout layout,
+        double paneWidth,
+        double paneHeight,
+        double zoomFactor,
+        double scrollX,
+        double scrollY) {
 
     /// The thickness of a scroll bar.
     static final double SCROLL_BAR_SIZE = 8;
@@ -24,103 +29,146 @@ record Viewport(
     private static final double MAX_ZOOM = 2.5;
 
     /// How much of the adjacent rows is shown with a selected one.
-    private static final double CONTEXT = 48;
+    private static final double MAX_CONTEXT_MARGIN = 48;
 
     static Viewport empty() {
         return new Viewport(
-                SequenceLayout.fitting(VisibleSequence.of(Sequence.EMPTY), 0), 0, 0, 1, 0, 0);
+                SequenceLayout.fittedToWidth(VisibleSequence.of(SequenceDiagram.EMPTY), 0),
+                0,
+                0,
+                1,
+                0,
+                0);
     }
 
     /// Returns the visible part of the layout.
-    Rectangle2D area() {
-        return new Rectangle2D.Double(x, y, width / zoom, Math.max(0, height / zoom - HEADER));
+    Rectangle2D visibleArea() {
+        return new Rectangle2D.Double(
+                scrollX,
+                scrollY,
+                paneWidth / zoomFactor,
+                Math.max(0, paneHeight / zoomFactor - HEADER_HEIGHT));
     }
 
-    double maxX() {
-        return Math.max(0, layout.width() - (width - SCROLL_BAR_SIZE) / zoom);
+    double maxScrollX() {
+        return Math.max(0, layout.width() - (paneWidth - SCROLL_BAR_SIZE) / zoomFactor);
     }
 
-    double maxY() {
-        return Math.max(0, layout.height() - area().getHeight());
+    double maxScrollY() {
+        return Math.max(0, layout.height() - visibleArea().getHeight());
     }
 
-    Viewport withContent(VisibleSequence content, double newWidth, double newHeight) {
-        return content.equals(layout.content()) && newWidth == width
-                ? new Viewport(layout, width, newHeight, zoom, x, y).scrolledTo(x, y)
-                : withNewLayout(content, newWidth, newHeight, zoom);
+    Viewport withContent(VisibleSequence visibleSequence, double newWidth, double newHeight) {
+        return visibleSequence.equals(layout.visibleSequence()) && newWidth == paneWidth
+                ? new Viewport(layout, paneWidth, newHeight, zoomFactor, scrollX, scrollY)
+                        .scrolledTo(scrollX, scrollY)
+                : withNewLayout(visibleSequence, newWidth, newHeight, zoomFactor);
     }
 
-    Viewport withZoom(double factor) {
+    Viewport withZoom(double newZoomFactor) {
         return withNewLayout(
-                layout.content(), width, height, Math.clamp(factor, MIN_ZOOM, MAX_ZOOM));
+                layout.visibleSequence(),
+                paneWidth,
+                paneHeight,
+                Math.clamp(newZoomFactor, MIN_ZOOM, MAX_ZOOM));
     }
 
     /// Lays the diagram out again, keeping the same row at the top.
     private Viewport withNewLayout(
-            VisibleSequence content, double newWidth, double newHeight, double newZoom) {
-        var next = SequenceLayout.fitting(content, (newWidth - SCROLL_BAR_SIZE) / newZoom);
-        int row = layout.rowNear(y);
-        double top =
-                row < 0 || row >= next.bands().size()
+            VisibleSequence visibleSequence, double newWidth, double newHeight, double newZoom) {
+        var newLayout =
+                SequenceLayout.fittedToWidth(
+                        visibleSequence, (newWidth - SCROLL_BAR_SIZE) / newZoom);
+        int rowIndex = layout.nearestRowAt(scrollY);
+        double newScrollY =
+                rowIndex < 0 || rowIndex >= newLayout.rowLayouts().size()
                         ? 0
-                        : y - layout.bands().get(row).top() + next.bands().get(row).top();
-        return new Viewport(next, newWidth, newHeight, newZoom, 0, 0).scrolledTo(x, top);
+                        : scrollY
+                                - layout.rowLayouts().get(rowIndex).topY()
+                                + newLayout.rowLayouts().get(rowIndex).topY();
+        return new Viewport(newLayout, newWidth, newHeight, newZoom, 0, 0)
+                .scrolledTo(scrollX, newScrollY);
     }
 
     Viewport scrolledTo(double newX, double newY) {
         return new Viewport(
                 layout,
-                width,
-                height,
-                zoom,
-                Math.clamp(newX, 0, maxX()),
-                Math.clamp(newY, 0, maxY()));
+                paneWidth,
+                paneHeight,
+                zoomFactor,
+                Math.clamp(newX, 0, maxScrollX()),
+                Math.clamp(newY, 0, maxScrollY()));
     }
 
     /// Zooms out from the normal size until the whole diagram is visible, or as far as possible.
     Viewport zoomedToFit() {
-        var candidate = withZoom(1);
-        while ((candidate.maxY() > 0 || candidate.maxX() > 0.5) && candidate.zoom > MIN_ZOOM) {
+        var candidateViewport = withZoom(1);
+        while ((candidateViewport.maxScrollY() > 0 || candidateViewport.maxScrollX() > 0.5)
+                && candidateViewport.zoomFactor > MIN_ZOOM) {
             // Zooming out also unwraps text, so the diagram shrinks faster than the zoom factor.
-            double requiredZoom = height / (HEADER + candidate.layout.height());
-            candidate = withZoom(Math.min(0.93 * candidate.zoom, 2 * requiredZoom));
+            double requiredZoom = paneHeight / (HEADER_HEIGHT + candidateViewport.layout.height());
+            candidateViewport =
+                    withZoom(Math.min(0.93 * candidateViewport.zoomFactor, 2 * requiredZoom));
         }
-        return candidate.scrolledTo(0, 0);
+        return candidateViewport.scrolledTo(0, 0);
     }
 
     /// Scrolls as little as possible to show a row, giving priority to its title.
-    Viewport scrolledToRow(int row) {
-        if (row < 0 || row >= layout.bands().size()) {
+    Viewport scrolledToRow(int rowIndex) {
+        if (rowIndex < 0 || rowIndex >= layout.rowLayouts().size()) {
             return this;
         }
-        var band = layout.bands().get(row);
-        var area = area();
-        double context =
-                Math.clamp((area.getHeight() - band.bottom() + band.top()) / 2, 0, CONTEXT);
-        double top = Math.max(y, band.bottom() + context - area.getHeight());
-        top = Math.min(top, band.top() - context);
-        top = Math.max(top, band.box().getMaxY() - area.getHeight());
-        double left = Math.max(x, band.box().getMaxX() + 2 * SCROLL_BAR_SIZE - area.getWidth());
+        var rowBand = layout.rowLayouts().get(rowIndex);
+        var visibleArea = visibleArea();
+        double contextMargin =
+                Math.clamp(
+                        (visibleArea.getHeight() - rowBand.bottomY() + rowBand.topY()) / 2,
+                        0,
+                        MAX_CONTEXT_MARGIN);
+        double newScrollY =
+                Math.max(scrollY, rowBand.bottomY() + contextMargin - visibleArea.getHeight());
+        newScrollY = Math.min(newScrollY, rowBand.topY() - contextMargin);
+        newScrollY =
+                Math.max(newScrollY, rowBand.titleBounds().getMaxY() - visibleArea.getHeight());
+        double newScrollX =
+                Math.max(
+                        scrollX,
+                        rowBand.titleBounds().getMaxX()
+                                + 2 * SCROLL_BAR_SIZE
+                                - visibleArea.getWidth());
         return scrolledTo(
-                Math.min(left, band.box().getMinX() - layout.gutter() - 3 * SCROLL_BAR_SIZE), top);
+                Math.min(
+                        newScrollX,
+                        rowBand.titleBounds().getMinX()
+                                - layout.gutterWidth()
+                                - 3 * SCROLL_BAR_SIZE),
+                newScrollY);
     }
 
     /// Returns the row at a height in the pane, or -1 if there is none.
     int rowAt(double paneY) {
-        double layoutY = paneY / zoom - HEADER + y;
-        int row = layout.rowNear(layoutY);
-        return layoutY < y || row < 0 || layoutY >= layout.bands().get(row).bottom() ? -1 : row;
+        double layoutY = paneY / zoomFactor - HEADER_HEIGHT + scrollY;
+        int rowIndex = layout.nearestRowAt(layoutY);
+        return layoutY < scrollY
+                        || rowIndex < 0
+                        || layoutY >= layout.rowLayouts().get(rowIndex).bottomY()
+                ? -1
+                : rowIndex;
     }
 
     /// Returns the complete text of the message label at a point in the pane.
     Optional<String> captionAt(double paneX, double paneY) {
-        int row = rowAt(paneY);
-        if (row < 0) {
+        int rowIndex = rowAt(paneY);
+        if (rowIndex < 0) {
             return Optional.empty();
         }
-        return layout.bands().get(row).captions().stream()
-                .map(SequenceLayout.Caption::label)
-                .filter(it -> it.bounds().contains(paneX / zoom + x, paneY / zoom - HEADER + y))
+        return layout.rowLayouts().get(rowIndex).captions().stream()
+                .map(SequenceLayout.MessageCaption::label)
+                .filter(it ->
+                        it.bounds()
+                                .contains(
+                                        paneX / zoomFactor + scrollX,
+                                        paneY / zoomFactor - HEADER_HEIGHT + scrollY))
                 .map(Label::text)
                 .findFirst();
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.workbench.explore.steps.Offer;
+import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import org.junit.jupiter.api.Test;
@@ -19,22 +19,22 @@ class ExplorationTreeTest {
     @Test
     void steppingBackKeepsLaterStatesOnThePath() {
         takeAllSteps();
-        tree.back();
-        tree.back();
+        tree.stepBack();
+        tree.stepBack();
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
-        assertEquals(2, tree.current().depth());
-        tree.forward();
-        assertEquals(3, tree.current().depth());
+        assertEquals(2, tree.currentNode().depth());
+        tree.stepForward();
+        assertEquals(3, tree.currentNode().depth());
     }
 
     @Test
     void takingADifferentStepAddsABranchAndKeepsTheOldBranch() {
         takeAllSteps();
-        var end = tree.current();
-        tree.moveTo(tree.path().get(1));
-        tree.step(new Offer(trace.transitions().get(3), false));
+        var end = tree.currentNode();
+        tree.moveTo(tree.activePath().get(1));
+        tree.takeStep(new EnabledStep(trace.transitions().get(3), false));
         assertEquals(List.of(0, 1, 2), depths());
-        assertEquals(6, tree.count());
+        assertEquals(6, tree.nodeCount());
         tree.moveTo(end);
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
     }
@@ -42,11 +42,11 @@ class ExplorationTreeTest {
     @Test
     void repeatingAStepReusesItsNode() {
         takeAllSteps();
-        var end = tree.current();
+        var end = tree.currentNode();
         tree.moveTo(tree.roots().getFirst());
         takeAllSteps();
-        assertSame(end, tree.current());
-        assertEquals(5, tree.count());
+        assertSame(end, tree.currentNode());
+        assertEquals(5, tree.nodeCount());
     }
 
     @Test
@@ -63,16 +63,16 @@ class ExplorationTreeTest {
     void addingATraceSelectsItsInitialState() {
         var nodes = tree.addTrace(trace);
         assertEquals(5, nodes.size());
-        assertEquals(0, tree.current().depth());
+        assertEquals(0, tree.currentNode().depth());
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
-        assertEquals(trace, nodes.getLast().trace());
+        assertEquals(trace, nodes.getLast().traceFromRoot());
     }
 
     private void takeAllSteps() {
-        trace.transitions().forEach(it -> tree.step(new Offer(it, false)));
+        trace.transitions().forEach(it -> tree.takeStep(new EnabledStep(it, false)));
     }
 
     private List<Integer> depths() {
-        return tree.path().stream().map(ExplorationNode::depth).toList();
+        return tree.activePath().stream().map(ExplorationNode::depth).toList();
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.AbstractRun.Attempt;
 import dev.ironwright.explorer.AbstractRun.Difference;
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequencer;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
 
@@ -37,29 +37,31 @@ class SpecificationLaneTest {
 
     @Test
     void refinementDiagramAddsALaneForTheSpecification() {
-        var withoutLane = Sequencer.of(Relays.lostToken(), Relays.instance());
+        var withoutLane = SequenceDiagramBuilder.of(Relays.lostToken(), Relays.instance());
         var withLane = lane.addTo(withoutLane);
         assertEquals(
                 List.of("runner0", "runner1", "specification"),
-                withLane.lanes().stream().map(Sequence.Lane::name).toList());
+                withLane.lanes().stream().map(SequenceDiagram.Lane::name).toList());
         assertEquals(
-                List.of(new Sequence.Row(2, 2, "Take"), new Sequence.Row(4, 2, "not allowed")),
-                withLane.beside());
+                List.of(
+                        new SequenceDiagram.DiagramRow(2, 2, "Take"),
+                        new SequenceDiagram.DiagramRow(4, 2, "not allowed")),
+                withLane.specificationRows());
     }
 
     @Test
     void refinementViolationShowsTheAbstractStateAndTheStepAllowedInstead() {
         assertEquals(List.of(Optional.empty(), Optional.of("0")), List.of(before(1), before(2)));
-        var last = lane.cards(4);
+        var last = lane.stateCardsAt(4);
         assertEquals(
                 List.of("specification", "allowed instead: Take"),
                 last.stream().map(StateCard::name).toList());
         assertEquals(
-                new Field(0, "laps", "2", Optional.of("3"), Field.Kind.CHANGED),
-                last.getLast().fields().getFirst());
+                new FieldDiff(0, "laps", "2", Optional.of("3"), FieldDiff.ChangeKind.CHANGED),
+                last.getLast().fieldDiffs().getFirst());
     }
 
     private Optional<String> before(int index) {
-        return lane.cards(index).getFirst().fields().getFirst().before();
+        return lane.stateCardsAt(index).getFirst().fieldDiffs().getFirst().oldValueText();
     }
 }

@@ -2,11 +2,11 @@ package dev.ironwright.workbench.trace.sequence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
-import dev.ironwright.invariants.report.diagram.Sequence.Lane;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.StepRow;
 
@@ -38,18 +38,20 @@ class CondensedSequenceTest {
         return rows;
     }
 
-    private static Sequence fullSequence() {
+    private static SequenceDiagram fullSequence() {
         var lanes = List.of(new Lane("a0", 0), new Lane("b0", 1), new Lane("c0", 2));
-        var rows = new ArrayList<Row>();
+        var rows = new ArrayList<DiagramRow>();
         for (int i = 0; i < TITLES.size(); i++) {
-            rows.add(new Row(i, i == 0 ? -1 : TITLES.get(i).equals("Hear") ? 1 : 0, TITLES.get(i)));
+            rows.add(
+                    new DiagramRow(
+                            i, i == 0 ? -1 : TITLES.get(i).equals("Hear") ? 1 : 0, TITLES.get(i)));
         }
         var arrows =
                 List.of(
-                        new Arrow("beat", 0, 2, 1, 3, Fate.RECEIVED),
-                        new Arrow("start", 0, 1, 1, 5, Fate.RECEIVED),
-                        new Arrow("end", 0, 12, 2, 14, Fate.PENDING));
-        return new Sequence(lanes, rows, arrows);
+                        new Arrow("beat", 0, 2, 1, 3, PacketOutcome.RECEIVED),
+                        new Arrow("start", 0, 1, 1, 5, PacketOutcome.RECEIVED),
+                        new Arrow("end", 0, 12, 2, 14, PacketOutcome.PENDING));
+        return new SequenceDiagram(lanes, rows, arrows);
     }
 
     @Test
@@ -57,7 +59,7 @@ class CondensedSequenceTest {
         var found = RepeatedSteps.findAll(steps());
         assertEquals(List.of(new RepeatedSteps(2, 11, List.of("Beat", "Hear"))), found);
         assertEquals("5 × (Beat, Hear)", found.getFirst().title());
-        assertEquals("a0, b0", found.getFirst().hosts(steps()));
+        assertEquals("a0, b0", found.getFirst().joinedHostNames(steps()));
     }
 
     @Test
@@ -66,20 +68,20 @@ class CondensedSequenceTest {
                 CondensedSequence.of(fullSequence(), Set.of(), RepeatedSteps.findAll(steps()));
         assertEquals(
                 List.of(
-                        new Row(0, -1, "Initial state"),
-                        new Row(1, 0, "Start"),
-                        new Row(2, -1, "5 × (Beat, Hear)"),
-                        new Row(3, 0, "End"),
-                        new Row(4, 0, "Late")),
+                        new DiagramRow(0, -1, "Initial state"),
+                        new DiagramRow(1, 0, "Start"),
+                        new DiagramRow(2, -1, "5 × (Beat, Hear)"),
+                        new DiagramRow(3, 0, "End"),
+                        new DiagramRow(4, 0, "Late")),
                 condensed.sequence().rows());
         assertEquals(
                 List.of(
-                        new Arrow("start", 0, 1, 1, 2, Fate.RECEIVED),
-                        new Arrow("end", 0, 3, 2, 5, Fate.PENDING)),
+                        new Arrow("start", 0, 1, 1, 2, PacketOutcome.RECEIVED),
+                        new Arrow("end", 0, 3, 2, 5, PacketOutcome.PENDING)),
                 condensed.sequence().arrows());
-        assertEquals(List.of(0, 1, 11, 12, 13), condensed.steps().asList());
-        assertEquals(2, condensed.row(11));
-        assertEquals(-1, condensed.row(5));
+        assertEquals(List.of(0, 1, 11, 12, 13), condensed.stepIndexByRow().asList());
+        assertEquals(2, condensed.rowOfStep(11));
+        assertEquals(-1, condensed.rowOfStep(5));
     }
 
     @Test
@@ -90,28 +92,29 @@ class CondensedSequenceTest {
                 condensed.sequence().lanes().stream().map(Lane::name).toList());
         assertEquals(9, condensed.sequence().rows().size());
         assertEquals(
-                List.of(new Arrow("end", 0, 7, 1, 9, Fate.PENDING)), condensed.sequence().arrows());
-        assertEquals(2, condensed.near(3));
-        assertEquals(4, condensed.step(3));
+                List.of(new Arrow("end", 0, 7, 1, 9, PacketOutcome.PENDING)),
+                condensed.sequence().arrows());
+        assertEquals(2, condensed.nearestRowOfStep(3));
+        assertEquals(4, condensed.stepOfRow(3));
     }
 
     @Test
     void collapsedStepsAppearInTheirHostsLaneUnlessThatHostIsHidden() {
         var beats = List.of(new RepeatedSteps(2, 11, List.of("Beat")));
-        var rows = new ArrayList<Row>();
+        var rows = new ArrayList<DiagramRow>();
         fullSequence()
                 .rows()
                 .forEach(it ->
                         rows.add(
-                                new Row(
+                                new DiagramRow(
                                         it.index(),
-                                        beats.getFirst().contains(it.index()) ? 1 : it.lane(),
+                                        beats.getFirst().contains(it.index()) ? 1 : it.laneIndex(),
                                         it.title())));
-        var fullSequence = new Sequence(fullSequence().lanes(), rows, List.of());
+        var fullSequence = new SequenceDiagram(fullSequence().lanes(), rows, List.of());
         assertEquals(
-                new Row(2, 1, "10 × Beat"),
+                new DiagramRow(2, 1, "10 × Beat"),
                 CondensedSequence.of(fullSequence, Set.of(), beats).sequence().rows().get(2));
         var condensed = CondensedSequence.of(fullSequence, Set.of("b0"), beats);
-        assertEquals(List.of(0, 1, 12, 13), condensed.steps().asList());
+        assertEquals(List.of(0, 1, 12, 13), condensed.stepIndexByRow().asList());
     }
 }

@@ -34,163 +34,187 @@ final class ArrowRouter {
     /// Half the distance between routes in opposite directions.
     private static final double LANE_OFFSET = 6;
 
-    private final Collection<Rectangle2D> hosts;
-    private final List<Rectangle2D> labels = new ArrayList<>();
-    private final List<List<Point2D>> routes = new ArrayList<>();
+    private final Collection<Rectangle2D> hostBoxes;
+    private final List<Rectangle2D> placedLabelBoxes = new ArrayList<>();
+    private final List<List<Point2D>> placedRoutes = new ArrayList<>();
 
-    /// @param hosts the areas that routes and labels must avoid
-    ArrowRouter(Collection<Rectangle2D> hosts) {
-        this.hosts = hosts;
+    /// @param hostBoxes the areas that routes and labels must avoid
+    ArrowRouter(Collection<Rectangle2D> hostBoxes) {
+        this.hostBoxes = hostBoxes;
     }
 
     /// Returns the route from one host to another, or a loop for a host that sends to itself.
     ///
-    /// @param isColumn whether the hosts form a column, so that routes run next to it
+    /// @param hostsFormColumn whether the hosts form a column, so that routes run next to it
     /// @param labelWidth the width of the route's label
-    List<Point2D> route(Rectangle2D from, Rectangle2D to, boolean isColumn, double labelWidth) {
-        var bentRoutes = BEND_FRACTIONS.stream().map(bend -> bentRoute(from, to, bend));
+    List<Point2D> routeArrow(
+            Rectangle2D sourceBox,
+            Rectangle2D targetBox,
+            boolean hostsFormColumn,
+            double labelWidth) {
+        var bentRoutes =
+                BEND_FRACTIONS.stream()
+                        .map(bendFraction -> bentRoute(sourceBox, targetBox, bendFraction));
         var bowedRoutes =
                 BOW_DISTANCES.stream()
-                        .map(bow -> bowedRoute(from, to, bow * (labelWidth / 2 + 30)));
-        var candidates =
-                from.equals(to)
-                        ? List.of(selfLoop(from))
-                        : (isColumn ? Stream.concat(bowedRoutes, bentRoutes) : bentRoutes).toList();
+                        .map(bowDistance ->
+                                bowedRoute(
+                                        sourceBox, targetBox, bowDistance * (labelWidth / 2 + 30)));
+        var candidateRoutes =
+                sourceBox.equals(targetBox)
+                        ? List.of(selfLoop(sourceBox))
+                        : (hostsFormColumn ? Stream.concat(bowedRoutes, bentRoutes) : bentRoutes)
+                                .toList();
         var route =
-                candidates.stream()
-                        .filter(each -> isFree(each, from, to))
+                candidateRoutes.stream()
+                        .filter(candidateRoute ->
+                                avoidsOtherHosts(candidateRoute, sourceBox, targetBox))
                         .findFirst()
-                        .orElse(candidates.getFirst());
-        routes.add(route);
+                        .orElse(candidateRoutes.getFirst());
+        placedRoutes.add(route);
         return route;
     }
 
     /// Reserves an area for a label on a route. Returns empty if there is no room.
-    Optional<Rectangle2D> label(List<Point2D> route, double width, double height) {
-        var best =
+    Optional<Rectangle2D> placeLabel(List<Point2D> route, double width, double height) {
+        var bestLabelBox =
                 LABEL_POSITIONS.stream()
-                        .flatMap(fraction -> labelCandidates(route, fraction, width, height))
-                        .filter(this::isFree)
-                        .min(Comparator.comparingDouble(bounds -> occlusionCost(bounds, route)));
-        best.ifPresent(labels::add);
-        return best;
+                        .flatMap(routeFraction ->
+                                labelCandidates(route, routeFraction, width, height))
+                        .filter(this::isAreaFree)
+                        .min(
+                                Comparator.comparingDouble(
+                                        labelBox -> occlusionCost(labelBox, route)));
+        bestLabelBox.ifPresent(placedLabelBoxes::add);
+        return bestLabelBox;
     }
 
     /// Returns the candidate rectangles for a label at a point along an arrow's route: first
-    /// on the route, then above and below it. `fraction` runs from 0 at the start to 1 at the
+    /// on the route, then above and below it. `routeFraction` runs from 0 at the start to 1 at the
     /// end.
     private static Stream<Rectangle2D> labelCandidates(
-            List<Point2D> route, double fraction, double width, double height) {
-        var middle = route.get((int) Math.round(fraction * (route.size() - 1)));
+            List<Point2D> route, double routeFraction, double width, double height) {
+        var anchorPoint = route.get((int) Math.round(routeFraction * (route.size() - 1)));
         return DoubleStream.of(0, -0.6, 0.6, -1.2, 1.2)
-                .mapToObj(offset ->
+                .mapToObj(heightFraction ->
                         new Rectangle2D.Double(
-                                middle.getX() - width / 2,
-                                middle.getY() - height / 2 + offset * height,
+                                anchorPoint.getX() - width / 2,
+                                anchorPoint.getY() - height / 2 + heightFraction * height,
                                 width,
                                 height));
     }
 
-    private boolean isFree(Rectangle2D bounds) {
-        var padded =
+    private boolean isAreaFree(Rectangle2D labelBox) {
+        var paddedBox =
                 new Rectangle2D.Double(
-                        bounds.getX() - LABEL_CLEARANCE,
-                        bounds.getY() - LABEL_CLEARANCE,
-                        bounds.getWidth() + 2 * LABEL_CLEARANCE,
-                        bounds.getHeight() + 2 * LABEL_CLEARANCE);
-        return Stream.concat(hosts.stream(), labels.stream()).noneMatch(padded::intersects);
+                        labelBox.getX() - LABEL_CLEARANCE,
+                        labelBox.getY() - LABEL_CLEARANCE,
+                        labelBox.getWidth() + 2 * LABEL_CLEARANCE,
+                        labelBox.getHeight() + 2 * LABEL_CLEARANCE);
+        return Stream.concat(hostBoxes.stream(), placedLabelBoxes.stream())
+                .noneMatch(paddedBox::intersects);
     }
 
     /// Returns the penalty for a label position. It rises if the label covers other arrows or
     /// an end of its own arrow, or is not on its own arrow.
-    private double occlusionCost(Rectangle2D bounds, List<Point2D> ownRoute) {
-        long coveredRoutes =
-                routes.stream()
+    private double occlusionCost(Rectangle2D labelBox, List<Point2D> ownRoute) {
+        long coveredRouteCount =
+                placedRoutes.stream()
                         .filter(route -> !route.equals(ownRoute))
-                        .filter(route -> crosses(route, bounds))
+                        .filter(route -> crosses(route, labelBox))
                         .count();
         boolean coversOwnEnd =
-                coversArrowEnd(bounds, ownRoute.getFirst())
-                        || coversArrowEnd(bounds, ownRoute.getLast());
-        return coveredRoutes + (crosses(ownRoute, bounds) ? 0 : 1.5) + (coversOwnEnd ? 2 : 0);
+                coversArrowEnd(labelBox, ownRoute.getFirst())
+                        || coversArrowEnd(labelBox, ownRoute.getLast());
+        return coveredRouteCount + (crosses(ownRoute, labelBox) ? 0 : 1.5) + (coversOwnEnd ? 2 : 0);
     }
 
     /// Returns whether a label would hide the end of an arrow.
-    private static boolean coversArrowEnd(Rectangle2D bounds, Point2D end) {
-        return bounds.intersects(
-                end.getX() - END_CLEARANCE,
-                end.getY() - END_CLEARANCE,
+    private static boolean coversArrowEnd(Rectangle2D labelBox, Point2D endPoint) {
+        return labelBox.intersects(
+                endPoint.getX() - END_CLEARANCE,
+                endPoint.getY() - END_CLEARANCE,
                 2 * END_CLEARANCE,
                 2 * END_CLEARANCE);
     }
 
-    private static boolean crosses(List<Point2D> route, Rectangle2D bounds) {
+    private static boolean crosses(List<Point2D> route, Rectangle2D labelBox) {
         return IntStream.range(1, route.size())
-                .anyMatch(
-                        i -> new Line2D.Double(route.get(i - 1), route.get(i)).intersects(bounds));
+                .anyMatch(i ->
+                        new Line2D.Double(route.get(i - 1), route.get(i)).intersects(labelBox));
     }
 
-    private boolean isFree(List<Point2D> route, Rectangle2D from, Rectangle2D to) {
-        return hosts.stream()
-                .filter(host -> !host.equals(from) && !host.equals(to))
-                .noneMatch(host -> crosses(route, host));
+    private boolean avoidsOtherHosts(
+            List<Point2D> route, Rectangle2D sourceBox, Rectangle2D targetBox) {
+        return hostBoxes.stream()
+                .filter(hostBox -> !hostBox.equals(sourceBox) && !hostBox.equals(targetBox))
+                .noneMatch(hostBox -> crosses(route, hostBox));
     }
 
     /// Returns a curve between the borders of two hosts, bent sideways by a fraction of its
     /// length.
-    private static List<Point2D> bentRoute(Rectangle2D from, Rectangle2D to, double bend) {
-        var start = attachmentPoint(from, to, 1);
-        var end = attachmentPoint(to, from, -1);
-        double x = end.getX() - start.getX();
-        double y = end.getY() - start.getY();
-        var control =
+    private static List<Point2D> bentRoute(
+            Rectangle2D sourceBox, Rectangle2D targetBox, double bendFraction) {
+        var startPoint = attachmentPoint(sourceBox, targetBox, 1);
+        var endPoint = attachmentPoint(targetBox, sourceBox, -1);
+        double deltaX = endPoint.getX() - startPoint.getX();
+        double deltaY = endPoint.getY() - startPoint.getY();
+        var controlPoint =
                 new Point2D.Double(
-                        start.getX() + x / 2 + 2 * bend * y, start.getY() + y / 2 - 2 * bend * x);
-        return curve(start, control, end);
+                        startPoint.getX() + deltaX / 2 + 2 * bendFraction * deltaY,
+                        startPoint.getY() + deltaY / 2 - 2 * bendFraction * deltaX);
+        return quadraticCurve(startPoint, controlPoint, endPoint);
     }
 
-    /// Returns the point on the border of the box `host` where an arrow to or from the box
-    /// `other` attaches.
+    /// Returns the point on the border of the box `hostBox` where an arrow to or from the box
+    /// `otherBox` attaches.
     ///
-    /// @param direction 1 for an outgoing arrow, -1 for an incoming one
-    private static Point2D attachmentPoint(Rectangle2D host, Rectangle2D other, int direction) {
-        double x = other.getCenterX() - host.getCenterX();
-        double y = other.getCenterY() - host.getCenterY();
-        boolean isBelow = other.getMinY() > host.getMaxY();
-        if (isBelow || other.getMaxY() < host.getMinY()) {
-            double maxOffset = host.getWidth() * 0.35;
-            double lane = LANE_OFFSET * direction * Math.signum(y);
+    /// @param directionSign 1 for an outgoing arrow, -1 for an incoming one
+    private static Point2D attachmentPoint(
+            Rectangle2D hostBox, Rectangle2D otherBox, int directionSign) {
+        double deltaX = otherBox.getCenterX() - hostBox.getCenterX();
+        double deltaY = otherBox.getCenterY() - hostBox.getCenterY();
+        boolean isOtherBelow = otherBox.getMinY() > hostBox.getMaxY();
+        if (isOtherBelow || otherBox.getMaxY() < hostBox.getMinY()) {
+            double maxOffset = hostBox.getWidth() * 0.35;
+            double laneOffset = LANE_OFFSET * directionSign * Math.signum(deltaY);
             return new Point2D.Double(
-                    host.getCenterX() + Math.clamp(x / 4, -maxOffset, maxOffset) + lane,
-                    isBelow ? host.getMaxY() + 3 : host.getMinY() - 3);
+                    hostBox.getCenterX()
+                            + Math.clamp(deltaX / 4, -maxOffset, maxOffset)
+                            + laneOffset,
+                    isOtherBelow ? hostBox.getMaxY() + 3 : hostBox.getMinY() - 3);
         }
         return new Point2D.Double(
-                x > 0 ? host.getMaxX() + 3 : host.getMinX() - 3,
-                host.getCenterY() - LANE_OFFSET * direction * Math.signum(x));
+                deltaX > 0 ? hostBox.getMaxX() + 3 : hostBox.getMinX() - 3,
+                hostBox.getCenterY() - LANE_OFFSET * directionSign * Math.signum(deltaX));
     }
 
     /// Returns a curved arrow between two vertically stacked boxes. It joins their right edges
     /// and bulges to the right.
-    private static List<Point2D> bowedRoute(Rectangle2D from, Rectangle2D to, double bulge) {
-        int directionY = to.getCenterY() > from.getCenterY() ? 1 : -1;
+    private static List<Point2D> bowedRoute(
+            Rectangle2D sourceBox, Rectangle2D targetBox, double bulgeWidth) {
+        int directionY = targetBox.getCenterY() > sourceBox.getCenterY() ? 1 : -1;
         // Longer routes swing out further, so that they enclose shorter ones.
-        double length = Math.abs(to.getCenterY() - from.getCenterY());
-        double extraBulge = 0.2 * length;
-        double attachmentOffset = directionY * Math.max(-12, 12 - length / 12);
-        var start =
-                new Point2D.Double(from.getMaxX() + 4, from.getCenterY() + attachmentOffset + 3);
-        var end = new Point2D.Double(to.getMaxX() + 4, to.getCenterY() - attachmentOffset - 3);
-        double right = Math.max(start.getX(), end.getX());
-        var control =
+        double verticalDistance = Math.abs(targetBox.getCenterY() - sourceBox.getCenterY());
+        double extraBulge = 0.2 * verticalDistance;
+        double attachmentOffset = directionY * Math.max(-12, 12 - verticalDistance / 12);
+        var startPoint =
                 new Point2D.Double(
-                        right + 2 * (bulge + extraBulge) * (directionY > 0 ? 1 : 1.3),
-                        (start.getY() + end.getY()) / 2);
-        return curve(start, control, end);
+                        sourceBox.getMaxX() + 4, sourceBox.getCenterY() + attachmentOffset + 3);
+        var endPoint =
+                new Point2D.Double(
+                        targetBox.getMaxX() + 4, targetBox.getCenterY() - attachmentOffset - 3);
+        double rightEdgeX = Math.max(startPoint.getX(), endPoint.getX());
+        var controlPoint =
+                new Point2D.Double(
+                        rightEdgeX + 2 * (bulgeWidth + extraBulge) * (directionY > 0 ? 1 : 1.3),
+                        (startPoint.getY() + endPoint.getY()) / 2);
+        return quadraticCurve(startPoint, controlPoint, endPoint);
     }
 
-    private static List<Point2D> selfLoop(Rectangle2D host) {
-        double x = host.getMaxX() + 3;
-        double y = host.getCenterY();
+    private static List<Point2D> selfLoop(Rectangle2D hostBox) {
+        double x = hostBox.getMaxX() + 3;
+        double y = hostBox.getCenterY();
         return IntStream.rangeClosed(0, SEGMENTS_PER_CURVE)
                 .mapToObj(i -> Math.PI * i / SEGMENTS_PER_CURVE)
                 .<Point2D>map(angle ->
@@ -198,20 +222,30 @@ final class ArrowRouter {
                 .toList();
     }
 
-    private static List<Point2D> curve(Point2D from, Point2D control, Point2D to) {
+    private static List<Point2D> quadraticCurve(
+            Point2D startPoint, Point2D controlPoint, Point2D endPoint) {
         return IntStream.rangeClosed(0, SEGMENTS_PER_CURVE)
                 .mapToDouble(i -> (double) i / SEGMENTS_PER_CURVE)
-                .<Point2D>mapToObj(fraction ->
+                .<Point2D>mapToObj(routeFraction ->
                         new Point2D.Double(
-                                bezier(from.getX(), control.getX(), to.getX(), fraction),
-                                bezier(from.getY(), control.getY(), to.getY(), fraction)))
+                                bezier(
+                                        startPoint.getX(),
+                                        controlPoint.getX(),
+                                        endPoint.getX(),
+                                        routeFraction),
+                                bezier(
+                                        startPoint.getY(),
+                                        controlPoint.getY(),
+                                        endPoint.getY(),
+                                        routeFraction)))
                 .toList();
     }
 
-    private static double bezier(double from, double control, double to, double fraction) {
-        double complement = 1 - fraction;
-        return complement * complement * from
-                + 2 * complement * fraction * control
-                + fraction * fraction * to;
+    private static double bezier(
+            double startValue, double controlValue, double endValue, double routeFraction) {
+        double remainingFraction = 1 - routeFraction;
+        return remainingFraction * remainingFraction * startValue
+                + 2 * remainingFraction * routeFraction * controlValue
+                + routeFraction * routeFraction * endValue;
     }
 }

@@ -8,5 +8,5 @@ public interface Drawing {
     double height();
 
     /// Draws the entire graphic.
-    void on(Pen pen);
+    void draw(Pen pen);
 }

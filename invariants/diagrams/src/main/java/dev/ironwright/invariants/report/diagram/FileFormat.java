@@ -13,46 +13,47 @@ import java.util.function.Function;
 /// An export format, identified by file name extension.
 ///
 /// @param <T> the type of the exported content
-/// @param title the name shown in a file chooser
-/// @param writer serializes the content
-/// @param endings the extensions, without the dot; the first is the default
-public record FileFormat<T>(String title, Function<T, Export> writer, List<String> endings) {
+/// @param displayName the name shown in a file chooser
+/// @param serializer serializes the content
+/// @param extensions the extensions, without the dot; the first is the default
+public record FileFormat<T>(
+        String displayName, Function<T, ExportResult> serializer, List<String> extensions) {
 
     public FileFormat {
-        endings = ImmutableList.copyOf(endings);
+        extensions = ImmutableList.copyOf(extensions);
     }
 
     /// Returns a text format whose files have a checksum, so that a later export may replace them.
     ///
     /// @param commentSyntax the format's comment syntax, with `%s` for the text
-    /// @param texts returns the text of each file
-    static <T> FileFormat<T> text(
-            String title,
+    /// @param toFileTexts returns the text of each file
+    static <T> FileFormat<T> textFormat(
+            String displayName,
             String commentSyntax,
-            Function<T, List<String>> texts,
-            String... endings) {
-        Function<String, byte[]> withChecksum =
-                text -> FileChecksum.in(text, commentSyntax).getBytes(UTF_8);
+            Function<T, List<String>> toFileTexts,
+            String... extensions) {
+        Function<String, byte[]> addChecksum =
+                text -> FileChecksum.appendAsComment(text, commentSyntax).getBytes(UTF_8);
         return new FileFormat<>(
-                title,
+                displayName,
                 content ->
-                        new Export(
-                                texts.apply(content).stream().map(withChecksum).toList(),
+                        new ExportResult(
+                                toFileTexts.apply(content).stream().map(addChecksum).toList(),
                                 List.of()),
-                List.of(endings));
+                List.of(extensions));
     }
 
     /// Returns this format for content that can be converted to `T`.
-    <S> FileFormat<S> of(Function<S, T> conversion) {
-        return new FileFormat<>(title, writer.compose(conversion), endings);
+    <S> FileFormat<S> adaptedFrom(Function<S, T> conversion) {
+        return new FileFormat<>(displayName, serializer.compose(conversion), extensions);
     }
 
-    public Export export(T content) {
-        return writer.apply(content);
+    public ExportResult export(T content) {
+        return serializer.apply(content);
     }
 
     /// Exports content that is known to fit into one file.
-    public byte[] bytes(T content) {
-        return Iterables.getOnlyElement(export(content).contents());
+    public byte[] exportSingleFile(T content) {
+        return Iterables.getOnlyElement(export(content).fileContents());
     }
 }

@@ -15,98 +15,115 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The export formats available for one type of content.
-public record FileFormats<T>(List<FileFormat<T>> all) {
+public record FileFormats<T>(List<FileFormat<T>> formats) {
 
-    private static final String MERMAID = "%%%% %s";
-    private static final String PLANT_UML = "' %s";
+    private static final String MERMAID_COMMENT_SYNTAX = "%%%% %s";
+    private static final String PLANT_UML_COMMENT_SYNTAX = "' %s";
 
     private static final FileFormat<Drawing> SVG =
-            FileFormat.text("SVG image", "<!-- %s -->", it -> List.of(SvgPen.svg(it)), "svg");
+            FileFormat.textFormat(
+                    "SVG image", "<!-- %s -->", it -> List.of(SvgPen.renderSvg(it)), "svg");
     private static final FileFormat<List<Drawing>> PNG =
-            new FileFormat<>("PNG image", PngFile::of, List.of("png"));
+            new FileFormat<>("PNG image", PngExporter::export, List.of("png"));
     private static final FileFormat<List<Drawing>> PDF =
-            new FileFormat<>("PDF", PdfFile::of, List.of("pdf"));
+            new FileFormat<>("PDF", PdfExporter::export, List.of("pdf"));
 
     /// The formats of a drawing.
-    public static final FileFormats<Drawing> DRAWING =
-            new FileFormats<>(List.of(SVG, PNG.of(List::of), PDF.of(List::of)));
+    public static final FileFormats<Drawing> DRAWING_FORMATS =
+            new FileFormats<>(List.of(SVG, PNG.adaptedFrom(List::of), PDF.adaptedFrom(List::of)));
 
     /// The formats of a trace: an interactive page, or its sequence diagram.
-    public static final FileFormats<Execution> EXECUTION =
+    public static final FileFormats<ExportableTrace> TRACE_FORMATS =
             new FileFormats<>(
                     List.of(
-                            FileFormat.text(
+                            FileFormat.textFormat(
                                     "HTML page",
                                     "<!-- %s -->",
-                                    it -> List.of(TracePage.of(it)),
+                                    it -> List.of(TraceHtmlExporter.renderHtml(it)),
                                     "html",
                                     "htm"),
-                            SVG.of(it -> SequenceDrawing.whole(it.layout())),
-                            PNG.of(it -> pages(it.layout(), PngFile::pageHeight)),
-                            PDF.of(it -> pages(it.layout(), PdfFile::pageHeight)),
-                            mermaid(it -> DiagramText.mermaid(it.visible())),
-                            plantUml(it -> DiagramText.plantUml(it.visible()))));
+                            SVG.adaptedFrom(it -> SequenceDrawing.ofWholeDiagram(it.layout())),
+                            PNG.adaptedFrom(
+                                    it -> splitIntoPages(it.layout(), PngExporter::pageHeight)),
+                            PDF.adaptedFrom(
+                                    it -> splitIntoPages(it.layout(), PdfExporter::pageHeight)),
+                            mermaidFormat(
+                                    it -> SequenceSourceExporter.toMermaid(it.visibleSequence())),
+                            plantUmlFormat(it ->
+                                    SequenceSourceExporter.toPlantUml(it.visibleSequence()))));
 
     /// The formats of a timeline of client operations.
-    public static final FileFormats<HistoryDiagram> HISTORY =
+    public static final FileFormats<HistoryDiagram> HISTORY_FORMATS =
             new FileFormats<>(
                     imageAndTextFormats(
                             history -> new HistoryDrawing(history, PictureColours.LIGHT),
-                            HistoryText::mermaid,
-                            HistoryText::plantUml));
+                            HistorySourceExporter::toMermaid,
+                            HistorySourceExporter::toPlantUml));
 
     /// The formats of a state machine. Images highlight the path of a trace.
-    public static final FileFormats<WalkedMachine> MACHINE =
+    public static final FileFormats<MachineWithTracePath> STATE_MACHINE_FORMATS =
             new FileFormats<>(
                     imageAndTextFormats(
-                            it -> new StateDrawing(StateDiagram.of(it.machine()), it.path()),
-                            it -> StateMachineSource.mermaid(it.machine()),
-                            it -> StateMachineSource.plantUml(it.machine())));
+                            it -> new StateMachineDrawing(StateDiagram.of(it.machine()), it.path()),
+                            it -> StateMachineSource.toMermaid(it.machine()),
+                            it -> StateMachineSource.toPlantUml(it.machine())));
 
     /// A state machine and the path of a trace through it.
-    public record WalkedMachine(StateMachine machine, TracePath path) {}
+    public record MachineWithTracePath(StateMachine machine, TracePath path) {}
 
     public FileFormats {
-        all = ImmutableList.copyOf(all);
+        formats = ImmutableList.copyOf(formats);
     }
 
     private static <T> List<FileFormat<T>> imageAndTextFormats(
-            Function<T, Drawing> drawing,
-            Function<T, String> mermaid,
-            Function<T, String> plantUml) {
+            Function<T, Drawing> toDrawing,
+            Function<T, String> toMermaid,
+            Function<T, String> toPlantUml) {
         return ImmutableList.<FileFormat<T>>builder()
-                .addAll(DRAWING.all.stream().map(format -> format.of(drawing)).toList())
-                .add(mermaid(mermaid.andThen(List::of)))
-                .add(plantUml(plantUml))
+                .addAll(
+                        DRAWING_FORMATS.formats.stream()
+                                .map(format -> format.adaptedFrom(toDrawing))
+                                .toList())
+                .add(mermaidFormat(toMermaid.andThen(List::of)))
+                .add(plantUmlFormat(toPlantUml))
                 .build();
     }
 
-    private static <T> FileFormat<T> mermaid(Function<T, List<String>> files) {
-        return FileFormat.text("Mermaid", MERMAID, files, "mmd", "mermaid");
+    private static <T> FileFormat<T> mermaidFormat(Function<T, List<String>> toFileTexts) {
+        return FileFormat.textFormat(
+                "Mermaid", MERMAID_COMMENT_SYNTAX, toFileTexts, "mmd", "mermaid");
     }
 
-    private static <T> FileFormat<T> plantUml(Function<T, String> text) {
-        return FileFormat.text("PlantUML", PLANT_UML, text.andThen(List::of), "puml", "plantuml");
+    private static <T> FileFormat<T> plantUmlFormat(Function<T, String> toSourceText) {
+        return FileFormat.textFormat(
+                "PlantUML",
+                PLANT_UML_COMMENT_SYNTAX,
+                toSourceText.andThen(List::of),
+                "puml",
+                "plantuml");
     }
 
-    private static List<Drawing> pages(SequenceLayout layout, DoubleUnaryOperator heightForWidth) {
-        return SequenceDrawing.pages(layout, heightForWidth.applyAsDouble(layout.width()));
+    private static List<Drawing> splitIntoPages(
+            SequenceLayout layout, DoubleUnaryOperator heightForWidth) {
+        return SequenceDrawing.splitIntoPages(layout, heightForWidth.applyAsDouble(layout.width()));
     }
 
     /// Returns the format that a file name's extension selects.
-    public Optional<FileFormat<T>> of(Path file) {
-        var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-        return all.stream()
+    public Optional<FileFormat<T>> findForFile(Path file) {
+        var fileName = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+        return formats.stream()
                 .filter(format ->
-                        Iterables.any(format.endings(), ending -> name.endsWith("." + ending)))
+                        Iterables.any(
+                                format.extensions(),
+                                extension -> fileName.endsWith("." + extension)))
                 .findFirst();
     }
 
     /// Returns all supported extensions: `.svg, .png` and so on.
-    public String allEndings() {
-        return all.stream()
-                .flatMap(format -> format.endings().stream())
-                .map(ending -> "." + ending)
+    public String describeExtensions() {
+        return formats.stream()
+                .flatMap(format -> format.extensions().stream())
+                .map(extension -> "." + extension)
                 .collect(Collectors.joining(", "));
     }
 }

@@ -21,82 +21,94 @@ final class GraphicsPen implements Pen {
     }
 
     @Override
-    public void line(Point2D from, Point2D to, double width, boolean dashed, Color colour) {
-        var dashes = dashed ? new float[] {5, 4} : null;
+    public void drawLine(
+            Point2D startPoint,
+            Point2D endPoint,
+            double strokeWidth,
+            boolean isDashed,
+            Color colour) {
+        var dashPattern = isDashed ? new float[] {5, 4} : null;
         graphics.setStroke(
                 new BasicStroke(
-                        (float) width,
+                        (float) strokeWidth,
                         BasicStroke.CAP_BUTT,
                         BasicStroke.JOIN_MITER,
                         10,
-                        dashes,
+                        dashPattern,
                         0));
         graphics.setColor(colour);
-        graphics.draw(new Line2D.Double(from, to));
+        graphics.draw(new Line2D.Double(startPoint, endPoint));
     }
 
     @Override
-    public void path(List<Point2D> points, double width, Color colour) {
-        graphics.setStroke(new BasicStroke((float) width));
+    public void drawPolyline(List<Point2D> points, double strokeWidth, Color colour) {
+        graphics.setStroke(new BasicStroke((float) strokeWidth));
         graphics.setColor(colour);
         graphics.draw(polyline(points));
     }
 
     @Override
-    public void shape(List<Point2D> corners, Color fill) {
+    public void fillPolygon(List<Point2D> corners, Color fillColour) {
         var path = polyline(corners);
         path.closePath();
-        graphics.setColor(fill);
+        graphics.setColor(fillColour);
         graphics.fill(path);
     }
 
     private static Path2D polyline(List<Point2D> points) {
         var path = new Path2D.Double();
         path.moveTo(points.getFirst().getX(), points.getFirst().getY());
-        points.stream().skip(1).forEach(each -> path.lineTo(each.getX(), each.getY()));
+        points.stream().skip(1).forEach(point -> path.lineTo(point.getX(), point.getY()));
         return path;
     }
 
     @Override
-    public void oval(Bounds bounds, Color fill, Color border) {
+    public void drawOval(Bounds bounds, Color fillColour, Color borderColour) {
         fillAndOutline(
                 new Ellipse2D.Double(bounds.x(), bounds.y(), bounds.width(), bounds.height()),
-                fill,
-                border);
+                fillColour,
+                borderColour);
     }
 
-    private void fillAndOutline(Shape shape, Color fill, Color border) {
-        graphics.setColor(fill);
+    private void fillAndOutline(Shape shape, Color fillColour, Color borderColour) {
+        graphics.setColor(fillColour);
         graphics.fill(shape);
         graphics.setStroke(new BasicStroke(1));
-        graphics.setColor(border);
+        graphics.setColor(borderColour);
         graphics.draw(shape);
     }
 
     @Override
-    public void box(Bounds bounds, Color fill, Color border) {
+    public void drawRoundedBox(Bounds bounds, Color fillColour, Color borderColour) {
         fillAndOutline(
                 new RoundRectangle2D.Double(
                         bounds.x(), bounds.y(), bounds.width(), bounds.height(), 8, 8),
-                fill,
-                border);
+                fillColour,
+                borderColour);
     }
 
     @Override
-    public void text(String text, Point2D position, Type textStyle, String fullText) {
-        var runs = PictureFonts.runs(text, textStyle.bold(), textStyle.size());
+    public void drawText(String text, Point2D position, TextStyle textStyle, String fullText) {
+        var fontRuns =
+                PictureFonts.splitIntoFontRuns(text, textStyle.isBold(), textStyle.fontSize());
         double x =
-                position.getX() - textStyle.anchor() * runs.stream().mapToDouble(this::width).sum();
+                position.getX()
+                        - textStyle.horizontalAnchor()
+                                * fontRuns.stream().mapToDouble(this::textWidth).sum();
         graphics.setColor(textStyle.colour());
-        for (var run : runs) {
-            graphics.setFont(run.font());
+        for (var fontRun : fontRuns) {
+            graphics.setFont(fontRun.font());
             graphics.drawString(
-                    run.text(), (float) x, (float) (position.getY() + textStyle.size() * 0.35));
-            x += width(run);
+                    fontRun.text(),
+                    (float) x,
+                    (float) (position.getY() + textStyle.fontSize() * 0.35));
+            x += textWidth(fontRun);
         }
     }
 
-    private double width(PictureFonts.Run run) {
-        return graphics.getFontMetrics(run.font()).getStringBounds(run.text(), graphics).getWidth();
+    private double textWidth(PictureFonts.FontRun fontRun) {
+        return graphics.getFontMetrics(fontRun.font())
+                .getStringBounds(fontRun.text(), graphics)
+                .getWidth();
     }
 }

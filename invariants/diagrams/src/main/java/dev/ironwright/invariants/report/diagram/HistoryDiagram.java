@@ -19,15 +19,20 @@ import java.util.OptionalInt;
 
 /// The content of a timeline of client operations, before layout.
 ///
-/// @param length the total number of invocation and response events
-public record HistoryDiagram(int clients, int length, List<Operation> operations) {
+/// @param eventCount the total number of invocation and response events
+public record HistoryDiagram(int clientCount, int eventCount, List<Operation> operations) {
 
     /// One client operation, as an interval on the timeline.
     ///
-    /// @param begin the index of its invocation event
-    /// @param end the index of its response event; empty if it is pending
-    /// @param stuck whether its response makes the history non-linearizable
-    public record Operation(int client, String text, int begin, OptionalInt end, boolean stuck) {}
+    /// @param invocationIndex the index of its invocation event
+    /// @param responseIndex the index of its response event; empty if it is pending
+    /// @param breaksLinearizability whether its response makes the history non-linearizable
+    public record Operation(
+            int clientIndex,
+            String label,
+            int invocationIndex,
+            OptionalInt responseIndex,
+            boolean breaksLinearizability) {}
 
     public HistoryDiagram {
         operations = List.copyOf(operations);
@@ -40,7 +45,7 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
                 .map(unmarkedDiagram ->
                         new StateClaims(instance)
                                 .broken(new Trace(state, List.of())).stream()
-                                        .flatMap(claim -> claim.tuples().stream())
+                                        .flatMap(violatedClaim -> violatedClaim.tuples().stream())
                                         .map(BrokenClaim.FailingTuple::why)
                                         .filter(Why.NoOrder.class::isInstance)
                                         .map(Why.NoOrder.class::cast)
@@ -74,34 +79,39 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
         };
     }
 
-    private static HistoryDiagram of(int clients, List<Event> events, int nonLinearizableEvent) {
+    private static HistoryDiagram of(
+            int clientCount, List<Event> events, int nonLinearizableIndex) {
         var operations = new ArrayList<Operation>();
-        for (int begin = 0; begin < events.size(); begin++) {
-            if (events.get(begin) instanceof Event.Invoked(int client, var call)) {
-                int end = begin + 1;
-                while (end < events.size() && events.get(end).client() != client) {
-                    end++;
+        for (int invocationIndex = 0; invocationIndex < events.size(); invocationIndex++) {
+            if (events.get(invocationIndex) instanceof Event.Invoked(int clientIndex, var call)) {
+                int responseIndex = invocationIndex + 1;
+                while (responseIndex < events.size()
+                        && events.get(responseIndex).client() != clientIndex) {
+                    responseIndex++;
                 }
-                boolean hasResponse = end < events.size();
+                boolean hasResponse = responseIndex < events.size();
                 operations.add(
                         new Operation(
-                                client,
-                                hasResponse ? text((Event.Returned) events.get(end)) : text(call),
-                                begin,
-                                hasResponse ? OptionalInt.of(end) : OptionalInt.empty(),
-                                end == nonLinearizableEvent));
+                                clientIndex,
+                                hasResponse
+                                        ? describeResponse(
+                                                (Event.Returned) events.get(responseIndex))
+                                        : describeCall(call),
+                                invocationIndex,
+                                hasResponse ? OptionalInt.of(responseIndex) : OptionalInt.empty(),
+                                responseIndex == nonLinearizableIndex));
             }
         }
-        return new HistoryDiagram(clients, events.size(), operations);
+        return new HistoryDiagram(clientCount, events.size(), operations);
     }
 
-    private static String text(Event.Returned returned) {
-        return returned.result() == Sequential.Done.DONE
-                ? text(returned.call())
-                : text(returned.call()) + " → " + ValueText.of(returned.result());
+    private static String describeResponse(Event.Returned responseEvent) {
+        return responseEvent.result() == Sequential.Done.DONE
+                ? describeCall(responseEvent.call())
+                : describeCall(responseEvent.call()) + " → " + ValueText.of(responseEvent.result());
     }
 
-    private static String text(Object call) {
-        return ValueText.call(call);
+    private static String describeCall(Object call) {
+        return ValueText.formatAsCall(call);
     }
 }

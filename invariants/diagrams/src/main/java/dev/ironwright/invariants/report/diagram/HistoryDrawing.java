@@ -20,8 +20,8 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
     /// Returns the x coordinate of each event and of the timeline's end, spaced so that every
     /// operation's text fits.
     private double[] eventPositions() {
-        var eventXs = new double[diagram.length() + 1];
-        eventXs[0] = MARGIN + TextWidth.of("client 00", FONT_SIZE) + 12;
+        var eventXs = new double[diagram.eventCount() + 1];
+        eventXs[0] = MARGIN + TextWidth.inPixels("client 00", FONT_SIZE) + 12;
         for (int i = 1; i < eventXs.length; i++) {
             eventXs[i] = eventXs[i - 1] + MIN_EVENT_GAP;
             for (var operation : diagram.operations()) {
@@ -29,8 +29,10 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
                     eventXs[i] =
                             Math.max(
                                     eventXs[i],
-                                    eventXs[operation.begin()]
-                                            + 1.06 * TextWidth.of(operation.text(), FONT_SIZE)
+                                    eventXs[operation.invocationIndex()]
+                                            + 1.06
+                                                    * TextWidth.inPixels(
+                                                            operation.label(), FONT_SIZE)
                                             + 18);
                 }
             }
@@ -39,64 +41,71 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
     }
 
     private int endEventIndex(Operation operation) {
-        return operation.end().orElse(diagram.length());
+        return operation.responseIndex().orElse(diagram.eventCount());
     }
 
     @Override
     public double width() {
-        return eventPositions()[diagram.length()] + 2 * MARGIN;
+        return eventPositions()[diagram.eventCount()] + 2 * MARGIN;
     }
 
     @Override
     public double height() {
-        return 2 * MARGIN + diagram.clients() * LANE_HEIGHT;
+        return 2 * MARGIN + diagram.clientCount() * LANE_HEIGHT;
     }
 
     @Override
-    public void on(Pen pen) {
+    public void draw(Pen pen) {
         var eventXs = eventPositions();
-        for (int client = 0; client < diagram.clients(); client++) {
-            double y = laneCentreY(client);
-            var name = "client " + client;
-            pen.text(
-                    name,
-                    point(MARGIN, y),
-                    new Pen.Type(FONT_SIZE, true, 0, colours.role(client)),
-                    name);
-            pen.path(
-                    List.of(point(eventXs[0], y), point(eventXs[diagram.length()] + MARGIN, y)),
+        for (int clientIndex = 0; clientIndex < diagram.clientCount(); clientIndex++) {
+            double laneY = laneCentreY(clientIndex);
+            var clientName = "client " + clientIndex;
+            pen.drawText(
+                    clientName,
+                    point(MARGIN, laneY),
+                    new Pen.TextStyle(FONT_SIZE, true, 0, colours.roleColour(clientIndex)),
+                    clientName);
+            pen.drawPolyline(
+                    List.of(
+                            point(eventXs[0], laneY),
+                            point(eventXs[diagram.eventCount()] + MARGIN, laneY)),
                     1,
-                    colours.plain().strong());
+                    colours.defaultShade().strongColour());
         }
         diagram.operations().forEach(operation -> drawOperation(pen, operation, eventXs));
     }
 
     private void drawOperation(Pen pen, Operation operation, double[] eventXs) {
-        double y = laneCentreY(operation.client());
-        double from = eventXs[operation.begin()];
-        double to = eventXs[endEventIndex(operation)];
-        var shade = colours.of(operation.stuck() ? Colour.RED : Colour.BLUE);
-        var bounds = new Pen.Bounds(from, y - BAR_HEIGHT / 2, to - from, BAR_HEIGHT);
-        boolean isPending = operation.end().isEmpty();
-        pen.box(bounds, isPending ? colours.surface() : shade.pale(), shade.strong());
+        double laneY = laneCentreY(operation.clientIndex());
+        double barLeftX = eventXs[operation.invocationIndex()];
+        double barRightX = eventXs[endEventIndex(operation)];
+        var shade = colours.shadeOf(operation.breaksLinearizability() ? Colour.RED : Colour.BLUE);
+        var barBounds =
+                new Pen.Bounds(barLeftX, laneY - BAR_HEIGHT / 2, barRightX - barLeftX, BAR_HEIGHT);
+        boolean isPending = operation.responseIndex().isEmpty();
+        pen.drawRoundedBox(
+                barBounds,
+                isPending ? colours.backgroundColour() : shade.paleColour(),
+                shade.strongColour());
         if (isPending) {
             // A pending operation's bar is open on the right.
-            pen.line(
-                    point(to, y - BAR_HEIGHT / 2 + 2),
-                    point(to, y + BAR_HEIGHT / 2 - 2),
+            pen.drawLine(
+                    point(barRightX, laneY - BAR_HEIGHT / 2 + 2),
+                    point(barRightX, laneY + BAR_HEIGHT / 2 - 2),
                     3,
                     false,
-                    colours.surface());
+                    colours.backgroundColour());
         }
-        pen.text(
-                operation.text(),
-                point((from + to) / 2, y),
-                new Pen.Type(FONT_SIZE, operation.stuck(), 0.5, colours.text()),
-                operation.text());
+        pen.drawText(
+                operation.label(),
+                point((barLeftX + barRightX) / 2, laneY),
+                new Pen.TextStyle(
+                        FONT_SIZE, operation.breaksLinearizability(), 0.5, colours.textColour()),
+                operation.label());
     }
 
-    private static double laneCentreY(int client) {
-        return MARGIN + LANE_HEIGHT * (client + 0.5);
+    private static double laneCentreY(int clientIndex) {
+        return MARGIN + LANE_HEIGHT * (clientIndex + 0.5);
     }
 
     private static Point2D point(double x, double y) {

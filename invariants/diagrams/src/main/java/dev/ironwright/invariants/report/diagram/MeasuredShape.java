@@ -9,14 +9,18 @@ import java.util.Map;
 
 /// A shape of a state picture, with its computed size.
 ///
-/// @param lines the lines of its label, truncated if very long
+/// @param labelLines the lines of its label, truncated if very long
 record MeasuredShape(
-        Shape shape, List<String> lines, double width, double height, List<MeasuredShape> parts) {
+        Shape shape,
+        List<String> labelLines,
+        double width,
+        double height,
+        List<MeasuredShape> children) {
 
-    static final double TEXT = 13;
-    static final double LINE = 17;
-    static final double GAP = 5;
-    static final double FRAME = 9;
+    static final double FONT_SIZE = 13;
+    static final double LINE_HEIGHT = 17;
+    static final double CHILD_GAP = 5;
+    static final double FRAME_PADDING = 9;
 
     private static final int MAX_LINE_LENGTH = 80;
     private static final double PADDING = 8;
@@ -25,52 +29,56 @@ record MeasuredShape(
 
     /// Measures shapes. The boxes of a row get the same size for all hosts of a role and in all
     /// states, so that entries such as log slots stay aligned.
-    static final class Ruler {
+    static final class ShapeMeasurer {
 
         private final Map<String, double[]> boxSizesByKey = new HashMap<>();
 
         /// Records the box sizes of a shape that will be measured later.
         ///
         /// @param sizeKey a key; the rows of shapes with the same key get equally sized boxes
-        void register(String sizeKey, Shape shape) {
+        void recordBoxSizes(String sizeKey, Shape shape) {
             for (int i = 0; i < shape.parts().size(); i++) {
                 var child = shape.parts().get(i);
                 if (shape.form() == Shape.Form.ROW && child.form() == Shape.Form.BOX) {
-                    var size = measure(sizeKey, child);
+                    var measuredChild = measure(sizeKey, child);
                     var maxSize = boxSizesByKey.computeIfAbsent(sizeKey, _ -> new double[2]);
-                    maxSize[0] = Math.max(maxSize[0], size.width);
-                    maxSize[1] = Math.max(maxSize[1], size.height);
+                    maxSize[0] = Math.max(maxSize[0], measuredChild.width);
+                    maxSize[1] = Math.max(maxSize[1], measuredChild.height);
                 }
-                register(sizeKeyOfChild(sizeKey, shape, i), child);
+                recordBoxSizes(sizeKeyOfChild(sizeKey, shape, i), child);
             }
         }
 
         /// Returns the key under which the box size for a child of a shape is recorded. All
         /// children of a row share one key, so that they get the same size. Each child of a
         /// column has its own key.
-        private static String sizeKeyOfChild(String sizeKey, Shape shape, int child) {
-            return sizeKey + "/" + (shape.form() == Shape.Form.ROW ? "" : child);
+        private static String sizeKeyOfChild(String sizeKey, Shape shape, int childIndex) {
+            return sizeKey + "/" + (shape.form() == Shape.Form.ROW ? "" : childIndex);
         }
 
         MeasuredShape measure(String sizeKey, Shape shape) {
-            var lines = shape.label().lines().map(MeasuredShape::truncate).toList();
+            var labelLines = shape.label().lines().map(MeasuredShape::truncate).toList();
             double width =
-                    1.06 * lines.stream().mapToDouble(it -> TextWidth.of(it, TEXT)).max().orElse(0);
-            double height = lines.size() * LINE;
+                    1.06
+                            * labelLines.stream()
+                                    .mapToDouble(it -> TextWidth.inPixels(it, FONT_SIZE))
+                                    .max()
+                                    .orElse(0);
+            double height = labelLines.size() * LINE_HEIGHT;
             return switch (shape.form()) {
                 case NOTHING -> new MeasuredShape(shape, List.of(), 0, 0, List.of());
-                case TEXT -> new MeasuredShape(shape, lines, width, height, List.of());
+                case TEXT -> new MeasuredShape(shape, labelLines, width, height, List.of());
                 case BOX ->
                         new MeasuredShape(
                                 shape,
-                                lines,
+                                labelLines,
                                 Math.max(MIN_BOX_SIZE, width + 2 * PADDING),
                                 Math.max(MIN_BOX_SIZE, height + PADDING),
                                 List.of());
                 case CIRCLE -> {
                     double diameter =
                             Math.max(MIN_CIRCLE_DIAMETER, Math.hypot(width, height) + PADDING);
-                    yield new MeasuredShape(shape, lines, diameter, diameter, List.of());
+                    yield new MeasuredShape(shape, labelLines, diameter, diameter, List.of());
                 }
                 case ROW, COLUMN -> measureCompound(sizeKey, shape);
             };
@@ -78,7 +86,7 @@ record MeasuredShape(
 
         private MeasuredShape measureCompound(String sizeKey, Shape shape) {
             boolean isRow = shape.form() == Shape.Form.ROW;
-            var parts = new ArrayList<MeasuredShape>();
+            var children = new ArrayList<MeasuredShape>();
             for (int i = 0; i < shape.parts().size(); i++) {
                 var child = measure(sizeKeyOfChild(sizeKey, shape, i), shape.parts().get(i));
                 boolean hasUniformSize = isRow && child.shape.form() == Shape.Form.BOX;
@@ -86,26 +94,26 @@ record MeasuredShape(
                         boxSizesByKey.getOrDefault(
                                 sizeKey, new double[] {child.width, child.height});
                 if (child.shape.form() != Shape.Form.NOTHING) {
-                    parts.add(hasUniformSize ? child.resized(boxSize[0], boxSize[1]) : child);
+                    children.add(hasUniformSize ? child.resized(boxSize[0], boxSize[1]) : child);
                 }
             }
-            double totalGap = GAP * Math.max(0, parts.size() - 1);
-            double totalWidth = parts.stream().mapToDouble(MeasuredShape::width).sum();
-            double totalHeight = parts.stream().mapToDouble(MeasuredShape::height).sum();
-            double maxWidth = parts.stream().mapToDouble(MeasuredShape::width).max().orElse(0);
-            double maxHeight = parts.stream().mapToDouble(MeasuredShape::height).max().orElse(0);
-            double frameSize = shape.colour().isPresent() ? 2 * FRAME : 0;
+            double totalGap = CHILD_GAP * Math.max(0, children.size() - 1);
+            double totalWidth = children.stream().mapToDouble(MeasuredShape::width).sum();
+            double totalHeight = children.stream().mapToDouble(MeasuredShape::height).sum();
+            double maxWidth = children.stream().mapToDouble(MeasuredShape::width).max().orElse(0);
+            double maxHeight = children.stream().mapToDouble(MeasuredShape::height).max().orElse(0);
+            double frameSize = shape.colour().isPresent() ? 2 * FRAME_PADDING : 0;
             return new MeasuredShape(
                     shape,
                     List.of(),
                     (isRow ? totalWidth + totalGap : maxWidth) + frameSize,
                     (isRow ? maxHeight : totalHeight + totalGap) + frameSize,
-                    parts);
+                    children);
         }
     }
 
     private MeasuredShape resized(double newWidth, double newHeight) {
-        return new MeasuredShape(shape, lines, newWidth, newHeight, parts);
+        return new MeasuredShape(shape, labelLines, newWidth, newHeight, children);
     }
 
     private static String truncate(String line) {

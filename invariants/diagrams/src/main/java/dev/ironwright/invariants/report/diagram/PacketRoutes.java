@@ -5,8 +5,8 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
 
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +22,9 @@ import java.util.List;
 final class PacketRoutes {
 
     /// An arrow that spans more rows is split into two labelled ends.
-    static final int MAX_SPAN = 24;
+    static final int MAX_ARROW_ROW_SPAN = 24;
 
-    enum Kind {
+    enum RouteKind {
         /// One line from the sending step to the row that receives or loses the packet.
         CONNECTED,
         /// Two ends that refer to each other by step number.
@@ -37,92 +37,103 @@ final class PacketRoutes {
         INCOMING
     }
 
-    /// @param track the track of a connected arrow; see [LaneGrid]
-    record Route(Arrow arrow, Kind kind, int track) {}
+    /// @param trackIndex the track of a connected arrow; see [LaneGrid]
+    record Route(Arrow arrow, RouteKind kind, int trackIndex) {}
 
-    private record Origin(int row, int lane) {}
+    private record ArrowOrigin(int rowIndex, int laneIndex) {}
 
-    private record Message(int from, String label) {}
+    private record MessageKey(int senderLane, String label) {}
 
-    private final Sequence sequence;
-    private final SetMultimap<Origin, String> labelsByOrigin = HashMultimap.create();
+    private final SequenceDiagram sequence;
+    private final SetMultimap<ArrowOrigin, String> labelsByOrigin = HashMultimap.create();
     private final ListMultimap<Integer, Route> routesByStartRow = ArrayListMultimap.create();
     private final ListMultimap<Integer, Route> routesByEndRow = ArrayListMultimap.create();
 
     /// For each lane and track, the row at which the latest arrow on it ends.
     private final int[][] trackEndRows;
 
-    PacketRoutes(Sequence sequence) {
+    PacketRoutes(SequenceDiagram sequence) {
         this.sequence = sequence;
-        trackEndRows = new int[sequence.lanes().size()][LaneGrid.TRACKS + 1];
+        trackEndRows = new int[sequence.lanes().size()][LaneGrid.TRACKS_PER_LANE + 1];
         sequence.arrows()
                 .forEach(arrow ->
                         labelsByOrigin.put(
-                                new Origin(arrow.sentAt(), arrow.from()), arrow.label()));
-        int lastRow = sequence.rows().size() - 1;
+                                new ArrowOrigin(arrow.sendRow(), arrow.senderLane()),
+                                arrow.label()));
+        int lastRowIndex = sequence.rows().size() - 1;
         var arrows = new ArrayList<>(sequence.arrows());
-        arrows.sort(Comparator.comparingInt(Arrow::sentAt).thenComparingInt(Arrow::endsAt));
+        arrows.sort(Comparator.comparingInt(Arrow::sendRow).thenComparingInt(Arrow::endRow));
         for (var arrow : arrows) {
-            var route = route(arrow);
-            if (route.kind != Kind.INCOMING) {
-                routesByStartRow.put(Math.min(arrow.sentAt(), lastRow), route);
+            var route = chooseRoute(arrow);
+            if (route.kind != RouteKind.INCOMING) {
+                routesByStartRow.put(Math.min(arrow.sendRow(), lastRowIndex), route);
             }
-            if (route.kind == Kind.INCOMING || route.kind == Kind.SPLIT) {
-                routesByEndRow.put(arrow.endsAt(), route);
+            if (route.kind == RouteKind.INCOMING || route.kind == RouteKind.SPLIT) {
+                routesByEndRow.put(arrow.endRow(), route);
             }
         }
     }
 
     /// Returns the arrows that start in a row. The copies of a broadcast form one group, which
     /// shares a line and a label.
-    Collection<List<Route>> leaving(int row) {
-        var groups = new LinkedHashMap<Message, List<Route>>();
-        for (var route : routesByStartRow.get(row)) {
-            var message = new Message(route.arrow.from(), route.arrow.label());
-            groups.computeIfAbsent(message, _ -> new ArrayList<>()).add(route);
+    Collection<List<Route>> routesLeavingRow(int rowIndex) {
+        var routesByMessage = new LinkedHashMap<MessageKey, List<Route>>();
+        for (var route : routesByStartRow.get(rowIndex)) {
+            var messageKey = new MessageKey(route.arrow.senderLane(), route.arrow.label());
+            routesByMessage.computeIfAbsent(messageKey, _ -> new ArrayList<>()).add(route);
         }
-        return groups.values();
+        return routesByMessage.values();
     }
 
     /// Returns the arrows that end in a row without a line from their sending step.
-    List<Route> entering(int row) {
-        return routesByEndRow.get(row);
+    List<Route> routesEnteringRow(int rowIndex) {
+        return routesByEndRow.get(rowIndex);
     }
 
-    private Route route(Arrow arrow) {
-        if (arrow.fate() == Fate.PENDING) {
-            return new Route(arrow, Kind.PENDING, 0);
+    private Route chooseRoute(Arrow arrow) {
+        if (arrow.outcome() == PacketOutcome.PENDING) {
+            return new Route(arrow, RouteKind.PENDING, 0);
         }
-        if (arrow.sentAt() == arrow.endsAt()) {
+        if (arrow.sendRow() == arrow.endRow()) {
             boolean isOutgoing =
-                    arrow.fate() != Fate.DROPPED
-                            && sequence.rows().get(arrow.sentAt()).lane() != arrow.to();
-            return new Route(arrow, isOutgoing ? Kind.OUTGOING : Kind.INCOMING, 0);
+                    arrow.outcome() != PacketOutcome.DROPPED
+                            && sequence.rows().get(arrow.sendRow()).laneIndex()
+                                    != arrow.receiverLane();
+            return new Route(arrow, isOutgoing ? RouteKind.OUTGOING : RouteKind.INCOMING, 0);
         }
-        if (arrow.endsAt() - arrow.sentAt() <= MAX_SPAN) {
-            var trackEnds = trackEndRows[arrow.to()];
-            for (int track = isLifelineFree(arrow) ? 0 : 1; track < trackEnds.length; track++) {
+        if (arrow.endRow() - arrow.sendRow() <= MAX_ARROW_ROW_SPAN) {
+            var endRowByTrack = trackEndRows[arrow.receiverLane()];
+            for (int trackIndex = isLifelineFree(arrow) ? 0 : 1;
+                    trackIndex < endRowByTrack.length;
+                    trackIndex++) {
                 // Packets that the same step reads share a track.
-                if (trackEnds[track] <= arrow.sentAt() || trackEnds[track] == arrow.endsAt()) {
-                    trackEnds[track] = arrow.endsAt();
-                    return new Route(arrow, Kind.CONNECTED, track);
+                if (endRowByTrack[trackIndex] <= arrow.sendRow()
+                        || endRowByTrack[trackIndex] == arrow.endRow()) {
+                    endRowByTrack[trackIndex] = arrow.endRow();
+                    return new Route(arrow, RouteKind.CONNECTED, trackIndex);
                 }
             }
         }
-        return new Route(arrow, Kind.SPLIT, 0);
+        return new Route(arrow, RouteKind.SPLIT, 0);
     }
 
     private boolean isLifelineFree(Arrow arrow) {
         // A loop can return to the lifeline unless the step's next message starts there.
         boolean isSingleSelfSend =
-                arrow.from() == arrow.to()
-                        && labelsByOrigin.get(new Origin(arrow.sentAt(), arrow.from())).size() == 1;
-        for (int row = arrow.sentAt() + (isSingleSelfSend ? 1 : 0); row < arrow.endsAt(); row++) {
-            if (sequence.rows().get(row).lane() == arrow.to()
-                    || labelsByOrigin.containsKey(new Origin(row, arrow.to()))) {
+                arrow.senderLane() == arrow.receiverLane()
+                        && labelsByOrigin
+                                        .get(new ArrowOrigin(arrow.sendRow(), arrow.senderLane()))
+                                        .size()
+                                == 1;
+        for (int rowIndex = arrow.sendRow() + (isSingleSelfSend ? 1 : 0);
+                rowIndex < arrow.endRow();
+                rowIndex++) {
+            if (sequence.rows().get(rowIndex).laneIndex() == arrow.receiverLane()
+                    || labelsByOrigin.containsKey(
+                            new ArrowOrigin(rowIndex, arrow.receiverLane()))) {
                 return false;
             }
         }
-        return arrow.fate() != Fate.DROPPED;
+        return arrow.outcome() != PacketOutcome.DROPPED;
     }
 }

@@ -10,26 +10,31 @@ public interface Pen {
 
     /// A text style.
     ///
-    /// @param anchor the horizontal alignment: 0 for left, 0.5 for centre, 1 for right
-    record Type(double size, boolean bold, double anchor, Color colour) {}
+    /// @param horizontalAnchor the horizontal alignment: 0 for left, 0.5 for centre, 1 for right
+    record TextStyle(double fontSize, boolean isBold, double horizontalAnchor, Color colour) {}
 
-    void line(Point2D from, Point2D to, double width, boolean dashed, Color colour);
+    void drawLine(
+            Point2D startPoint,
+            Point2D endPoint,
+            double strokeWidth,
+            boolean isDashed,
+            Color colour);
 
     /// Draws a polyline.
-    void path(List<Point2D> points, double width, Color colour);
+    void drawPolyline(List<Point2D> points, double strokeWidth, Color colour);
 
-    void shape(List<Point2D> corners, Color fill);
+    void fillPolygon(List<Point2D> corners, Color fillColour);
 
     /// Draws a box with rounded corners.
-    void box(Bounds bounds, Color fill, Color border);
+    void drawRoundedBox(Bounds bounds, Color fillColour, Color borderColour);
 
     /// Draws the ellipse that fills the bounds.
-    void oval(Bounds bounds, Color fill, Color border);
+    void drawOval(Bounds bounds, Color fillColour, Color borderColour);
 
     /// Draws a line of text, vertically centred at the given point.
     ///
     /// @param fullText the unabridged text
-    void text(String text, Point2D position, Type textStyle, String fullText);
+    void drawText(String text, Point2D position, TextStyle textStyle, String fullText);
 
     /// A rectangle, given by its top-left corner and its size in pixels.
     record Bounds(double x, double y, double width, double height) {}

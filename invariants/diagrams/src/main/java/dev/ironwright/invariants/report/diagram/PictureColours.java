@@ -11,22 +11,22 @@ import java.util.stream.IntStream;
 
 /// A light or dark colour palette for diagrams.
 ///
-/// @param surface the background colour
-/// @param plain the shades for shapes that specify no colour
+/// @param backgroundColour the background colour
+/// @param defaultShade the shades for shapes that specify no colour
 public record PictureColours(
-        Color surface,
-        Color text,
-        Color muted,
-        Shade plain,
-        Map<Colour, Shade> colours,
-        List<Color> roles) {
+        Color backgroundColour,
+        Color textColour,
+        Color mutedColour,
+        Shade defaultShade,
+        Map<Colour, Shade> shadesByColour,
+        List<Color> roleColours) {
 
     /// The shades of one palette colour.
     ///
-    /// @param strong for borders and emphasized fills
-    /// @param pale for backgrounds behind text
-    /// @param onStrong for text on a `strong` fill
-    public record Shade(Color strong, Color pale, Color onStrong) {}
+    /// @param strongColour for borders and emphasized fills
+    /// @param paleColour for backgrounds behind text
+    /// @param textOnStrongColour for text on a `strongColour` fill
+    public record Shade(Color strongColour, Color paleColour, Color textOnStrongColour) {}
 
     public static final PictureColours LIGHT =
             of(
@@ -47,42 +47,50 @@ public record PictureColours(
                     List.of(0x58a6ff, 0xbc8cff, 0x56d364, 0xf0883e, 0x39c5cf, 0xf778ba));
 
     public PictureColours {
-        colours = Collections.unmodifiableMap(new EnumMap<>(colours));
-        roles = List.copyOf(roles);
+        shadesByColour = Collections.unmodifiableMap(new EnumMap<>(shadesByColour));
+        roleColours = List.copyOf(roleColours);
     }
 
     private static PictureColours of(
-            List<Integer> baseColours, List<Integer> strong, double opacity, List<Integer> roles) {
-        var surface = new Color(baseColours.getFirst());
-        var names = List.of(Colour.values());
-        var colours = new EnumMap<Colour, Shade>(Colour.class);
-        for (int i = 0; i < strong.size(); i++) {
-            var colour = new Color(strong.get(i));
-            colours.put(names.get(i), new Shade(colour, blend(surface, colour, opacity), surface));
+            List<Integer> baseRgbValues,
+            List<Integer> strongRgbValues,
+            double opacity,
+            List<Integer> roleRgbValues) {
+        var backgroundColour = new Color(baseRgbValues.getFirst());
+        var paletteColours = List.of(Colour.values());
+        var shadesByColour = new EnumMap<Colour, Shade>(Colour.class);
+        for (int i = 0; i < strongRgbValues.size(); i++) {
+            var colour = new Color(strongRgbValues.get(i));
+            shadesByColour.put(
+                    paletteColours.get(i),
+                    new Shade(colour, blend(backgroundColour, colour, opacity), backgroundColour));
         }
-        var text = new Color(baseColours.get(1));
-        var muted = new Color(baseColours.get(2));
+        var textColour = new Color(baseRgbValues.get(1));
+        var mutedColour = new Color(baseRgbValues.get(2));
         return new PictureColours(
-                surface,
-                text,
-                muted,
-                new Shade(muted, blend(surface, muted, opacity / 3), surface),
-                colours,
-                roles.stream().map(Color::new).toList());
+                backgroundColour,
+                textColour,
+                mutedColour,
+                new Shade(
+                        mutedColour,
+                        blend(backgroundColour, mutedColour, opacity / 3),
+                        backgroundColour),
+                shadesByColour,
+                roleRgbValues.stream().map(Color::new).toList());
     }
 
-    Shade of(Colour colour) {
-        return colours.getOrDefault(colour, plain);
+    Shade shadeOf(Colour colour) {
+        return shadesByColour.getOrDefault(colour, defaultShade);
     }
 
     /// Returns the colour of the role with the given index in the setup.
-    Color role(int index) {
-        return roles.get(Math.floorMod(index, roles.size()));
+    Color roleColour(int roleIndex) {
+        return roleColours.get(Math.floorMod(roleIndex, roleColours.size()));
     }
 
     /// Blends a colour with the background: 0 gives the background, and 1 the colour.
     Color tint(Color colour, double opacity) {
-        return blend(surface, colour, opacity);
+        return blend(backgroundColour, colour, opacity);
     }
 
     private static Color blend(Color background, Color colour, double opacity) {

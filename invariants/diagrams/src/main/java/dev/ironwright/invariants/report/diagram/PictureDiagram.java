@@ -7,55 +7,65 @@ import java.util.List;
 
 /// A picture of a state after layout, with coordinates for all shapes, names and arrows.
 ///
-/// @param arrows the polylines of the packets, drawn behind the shapes
+/// @param arrowPolylines the polylines of the packets, drawn behind the shapes
 public record PictureDiagram(
         double width,
         double height,
-        List<Placed> shapes,
-        List<Name> names,
-        List<List<Point2D>> arrows) {
+        List<PlacedShape> shapes,
+        List<HostLabel> hostLabels,
+        List<List<Point2D>> arrowPolylines) {
 
     /// The height of a host's name above its shape.
-    static final double NAME = 20;
+    static final double NAME_HEIGHT = 20;
 
     /// A shape and the coordinates of its top-left corner.
     ///
-    /// @param onArrow whether the shape is the label of a packet's arrow
-    record Placed(MeasuredShape shape, double x, double y, boolean onArrow) {}
+    /// @param isArrowLabel whether the shape is the label of a packet's arrow
+    record PlacedShape(MeasuredShape shape, double x, double y, boolean isArrowLabel) {}
 
     /// The positioned name label of a host.
     ///
-    /// @param role the index of the host's role, which selects the colour
-    /// @param anchor the horizontal alignment: 0 for left, 0.5 for centre
-    record Name(String name, int role, double x, double y, double anchor) {}
+    /// @param roleIndex the index of the host's role, which selects the colour
+    /// @param horizontalAnchor the horizontal alignment: 0 for left, 0.5 for centre
+    record HostLabel(String name, int roleIndex, double x, double y, double horizontalAnchor) {}
 
     public PictureDiagram {
         shapes = List.copyOf(shapes);
-        names = List.copyOf(names);
-        arrows = List.copyOf(arrows);
+        hostLabels = List.copyOf(hostLabels);
+        arrowPolylines = List.copyOf(arrowPolylines);
     }
 
     /// Lays out the pictures of several states at one size, so that every item keeps its
     /// position.
-    public static List<PictureDiagram> of(List<StatePicture> states) {
-        return new PictureLayout(states).diagrams();
+    public static List<PictureDiagram> layOutAll(List<StatePicture> statePictures) {
+        return new PictureLayout(statePictures).layOutDiagrams();
     }
 
-    PictureDiagram moved(double x, double y, double newWidth, double newHeight) {
+    PictureDiagram translated(double offsetX, double offsetY, double newWidth, double newHeight) {
         return new PictureDiagram(
                 newWidth,
                 newHeight,
                 shapes.stream()
-                        .map(it -> new Placed(it.shape, it.x + x, it.y + y, it.onArrow))
+                        .map(it ->
+                                new PlacedShape(
+                                        it.shape, it.x + offsetX, it.y + offsetY, it.isArrowLabel))
                         .toList(),
-                names.stream()
-                        .map(it -> new Name(it.name, it.role, it.x + x, it.y + y, it.anchor))
+                hostLabels.stream()
+                        .map(it ->
+                                new HostLabel(
+                                        it.name,
+                                        it.roleIndex,
+                                        it.x + offsetX,
+                                        it.y + offsetY,
+                                        it.horizontalAnchor))
                         .toList(),
-                arrows.stream()
+                arrowPolylines.stream()
                         .map(arrow ->
                                 arrow.stream()
-                                        .<Point2D>map(at ->
-                                                new Point2D.Double(at.getX() + x, at.getY() + y))
+                                        .<Point2D>map(point ->
+                                                new Point2D.Double(
+                                                        point.getX() + offsetX,
+                                                        point.getY() + offsetY))
                                         .toList())
                         .toList());
     }

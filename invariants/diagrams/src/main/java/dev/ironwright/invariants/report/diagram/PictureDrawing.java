@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.diagram.PictureDiagram.Name;
-import dev.ironwright.invariants.report.diagram.PictureDiagram.Placed;
+import dev.ironwright.invariants.report.diagram.PictureDiagram.HostLabel;
+import dev.ironwright.invariants.report.diagram.PictureDiagram.PlacedShape;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.protocols.Shape.Form;
 
@@ -14,7 +14,7 @@ import java.util.List;
 /// @param colours the light or dark palette
 public record PictureDrawing(PictureDiagram diagram, PictureColours colours) implements Drawing {
 
-    private static final double ARROW_WIDTH = 1.4;
+    private static final double ARROW_STROKE_WIDTH = 1.4;
 
     @Override
     public double width() {
@@ -27,48 +27,57 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
     }
 
     @Override
-    public void on(Pen pen) {
-        for (var arrow : diagram.arrows()) {
-            if (arrow.size() > 1) {
-                pen.path(arrow, ARROW_WIDTH, colours.muted());
-                pen.shape(arrowhead(arrow), colours.muted());
+    public void draw(Pen pen) {
+        for (var arrowPoints : diagram.arrowPolylines()) {
+            if (arrowPoints.size() > 1) {
+                pen.drawPolyline(arrowPoints, ARROW_STROKE_WIDTH, colours.mutedColour());
+                pen.fillPolygon(arrowheadCorners(arrowPoints), colours.mutedColour());
             }
         }
-        diagram.names().forEach(name -> drawHostName(pen, name));
+        diagram.hostLabels().forEach(hostLabel -> drawHostName(pen, hostLabel));
         for (var placedShape : diagram.shapes()) {
-            if (placedShape.onArrow()) {
+            if (placedShape.isArrowLabel()) {
                 drawLabelBackground(pen, placedShape);
             }
-            drawShape(pen, placedShape.shape(), placedShape.x(), placedShape.y(), colours.text());
+            drawShape(
+                    pen,
+                    placedShape.shape(),
+                    placedShape.x(),
+                    placedShape.y(),
+                    colours.textColour());
         }
     }
 
     /// Fills the area behind a label, so that its arrow does not cross the text.
-    private void drawLabelBackground(Pen pen, Placed placedShape) {
-        pen.box(
+    private void drawLabelBackground(Pen pen, PlacedShape placedShape) {
+        pen.drawRoundedBox(
                 new Pen.Bounds(
                         placedShape.x() - 3,
                         placedShape.y() - 1,
                         placedShape.shape().width() + 6,
                         placedShape.shape().height() + 2),
-                colours.surface(),
-                colours.surface());
+                colours.backgroundColour(),
+                colours.backgroundColour());
     }
 
-    private void drawHostName(Pen pen, Name name) {
-        pen.text(
-                name.name(),
-                new Point2D.Double(name.x(), name.y()),
-                new Pen.Type(MeasuredShape.TEXT, true, name.anchor(), colours.role(name.role())),
-                name.name());
+    private void drawHostName(Pen pen, HostLabel hostLabel) {
+        pen.drawText(
+                hostLabel.name(),
+                new Point2D.Double(hostLabel.x(), hostLabel.y()),
+                new Pen.TextStyle(
+                        MeasuredShape.FONT_SIZE,
+                        true,
+                        hostLabel.horizontalAnchor(),
+                        colours.roleColour(hostLabel.roleIndex())),
+                hostLabel.name());
     }
 
     private void drawShape(
             Pen pen, MeasuredShape measuredShape, double x, double y, Color textColour) {
         var shape = measuredShape.shape();
-        var shade = shape.colour().map(colours::of).orElse(colours.plain());
+        var shade = shape.colour().map(colours::shadeOf).orElse(colours.defaultShade());
         var bounds = new Pen.Bounds(x, y, measuredShape.width(), measuredShape.height());
-        boolean filled = shape.filled();
+        boolean isFilled = shape.filled();
         switch (shape.form()) {
             case NOTHING -> {}
             case TEXT ->
@@ -76,18 +85,35 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
                             pen,
                             measuredShape,
                             bounds,
-                            shape.colour().isEmpty() ? textColour : shade.strong());
+                            shape.colour().isEmpty() ? textColour : shade.strongColour());
             case BOX -> {
-                pen.box(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
-                drawText(pen, measuredShape, bounds, filled ? shade.onStrong() : colours.text());
+                pen.drawRoundedBox(
+                        bounds,
+                        isFilled ? shade.strongColour() : shade.paleColour(),
+                        shade.strongColour());
+                drawText(
+                        pen,
+                        measuredShape,
+                        bounds,
+                        isFilled ? shade.textOnStrongColour() : colours.textColour());
             }
             case CIRCLE -> {
-                pen.oval(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
-                drawText(pen, measuredShape, bounds, filled ? shade.onStrong() : colours.text());
+                pen.drawOval(
+                        bounds,
+                        isFilled ? shade.strongColour() : shade.paleColour(),
+                        shade.strongColour());
+                drawText(
+                        pen,
+                        measuredShape,
+                        bounds,
+                        isFilled ? shade.textOnStrongColour() : colours.textColour());
             }
             case ROW, COLUMN -> {
                 if (shape.colour().isPresent()) {
-                    pen.box(bounds, filled ? shade.pale() : colours.surface(), shade.strong());
+                    pen.drawRoundedBox(
+                            bounds,
+                            isFilled ? shade.paleColour() : colours.backgroundColour(),
+                            shade.strongColour());
                 }
                 drawChildren(pen, measuredShape, bounds, textColour);
             }
@@ -96,18 +122,21 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
 
     private void drawChildren(
             Pen pen, MeasuredShape measuredShape, Pen.Bounds bounds, Color textColour) {
-        double frameWidth = measuredShape.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
+        double frameWidth =
+                measuredShape.shape().colour().isPresent() ? MeasuredShape.FRAME_PADDING : 0;
         boolean isRow = measuredShape.shape().form() == Form.ROW;
-        boolean leftAligned = PictureLayout.isLeftAligned(measuredShape);
+        boolean isLeftAligned = PictureLayout.isLeftAligned(measuredShape);
         double x = bounds.x() + frameWidth;
         double y = bounds.y() + frameWidth;
-        for (var child : measuredShape.parts()) {
+        for (var child : measuredShape.children()) {
             double xOffset =
-                    leftAligned ? 0 : (measuredShape.width() - 2 * frameWidth - child.width()) / 2;
+                    isLeftAligned
+                            ? 0
+                            : (measuredShape.width() - 2 * frameWidth - child.width()) / 2;
             double yOffset = (measuredShape.height() - 2 * frameWidth - child.height()) / 2;
             drawShape(pen, child, isRow ? x : x + xOffset, isRow ? y + yOffset : y, textColour);
-            x += isRow ? child.width() + MeasuredShape.GAP : 0;
-            y += isRow ? 0 : child.height() + MeasuredShape.GAP;
+            x += isRow ? child.width() + MeasuredShape.CHILD_GAP : 0;
+            y += isRow ? 0 : child.height() + MeasuredShape.CHILD_GAP;
         }
     }
 
@@ -118,12 +147,13 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
         double y =
                 bounds.y()
                         + bounds.height() / 2
-                        - (measuredShape.lines().size() - 1) * MeasuredShape.LINE / 2;
-        for (int i = 0; i < measuredShape.lines().size(); i++) {
-            pen.text(
-                    measuredShape.lines().get(i),
-                    new Point2D.Double(bounds.x() + bounds.width() / 2, y + i * MeasuredShape.LINE),
-                    new Pen.Type(MeasuredShape.TEXT, isBold(shape), 0.5, colour),
+                        - (measuredShape.labelLines().size() - 1) * MeasuredShape.LINE_HEIGHT / 2;
+        for (int i = 0; i < measuredShape.labelLines().size(); i++) {
+            pen.drawText(
+                    measuredShape.labelLines().get(i),
+                    new Point2D.Double(
+                            bounds.x() + bounds.width() / 2, y + i * MeasuredShape.LINE_HEIGHT),
+                    new Pen.TextStyle(MeasuredShape.FONT_SIZE, isBold(shape), 0.5, colour),
                     fullLines.get(i));
         }
     }
@@ -132,16 +162,21 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
         return shape.filled();
     }
 
-    private static List<Point2D> arrowhead(List<Point2D> arrow) {
-        var end = arrow.getLast();
-        var previousPoint = arrow.get(Math.max(0, arrow.size() - 3));
+    private static List<Point2D> arrowheadCorners(List<Point2D> arrowPoints) {
+        var arrowTip = arrowPoints.getLast();
+        var previousPoint = arrowPoints.get(Math.max(0, arrowPoints.size() - 3));
         double angle =
-                Math.atan2(end.getY() - previousPoint.getY(), end.getX() - previousPoint.getX());
-        return List.of(end, arrowheadCorner(end, angle - 0.4), arrowheadCorner(end, angle + 0.4));
+                Math.atan2(
+                        arrowTip.getY() - previousPoint.getY(),
+                        arrowTip.getX() - previousPoint.getX());
+        return List.of(
+                arrowTip,
+                arrowheadCorner(arrowTip, angle - 0.4),
+                arrowheadCorner(arrowTip, angle + 0.4));
     }
 
-    private static Point2D arrowheadCorner(Point2D end, double angle) {
+    private static Point2D arrowheadCorner(Point2D arrowTip, double angle) {
         return new Point2D.Double(
-                end.getX() - 9 * Math.cos(angle), end.getY() - 9 * Math.sin(angle));
+                arrowTip.getX() - 9 * Math.cos(angle), arrowTip.getY() - 9 * Math.sin(angle));
     }
 }

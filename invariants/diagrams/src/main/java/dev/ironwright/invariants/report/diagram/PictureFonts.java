@@ -12,59 +12,63 @@ import java.util.List;
 /// characters that it lacks, such as Chinese.
 final class PictureFonts {
 
-    private static final String FOLDER = "/com/formdev/flatlaf/fonts/roboto/";
-    private static final Font REGULAR = load(false);
-    private static final Font BOLD = load(true);
+    private static final String FONT_RESOURCE_FOLDER = "/com/formdev/flatlaf/fonts/roboto/";
+    private static final Font REGULAR = loadFont(false);
+    private static final Font BOLD = loadFont(true);
 
     private PictureFonts() {}
 
     /// A run of text that is drawn in a single font.
-    record Run(String text, Font font) {}
+    record FontRun(String text, Font font) {}
 
     /// Splits a text into runs, each with a font that has its characters.
-    static List<Run> runs(String text, boolean bold, double size) {
-        var runs = new ArrayList<Run>();
-        int from = 0;
-        while (from < text.length()) {
-            int to = from;
-            boolean bundled = isBundled(text.codePointAt(from));
-            while (to < text.length() && isBundled(text.codePointAt(to)) == bundled) {
-                to += Character.charCount(text.codePointAt(to));
+    static List<FontRun> splitIntoFontRuns(String text, boolean isBold, double fontSize) {
+        var fontRuns = new ArrayList<FontRun>();
+        int runStart = 0;
+        while (runStart < text.length()) {
+            int runEnd = runStart;
+            boolean usesBundledFont = bundledFontHasGlyph(text.codePointAt(runStart));
+            while (runEnd < text.length()
+                    && bundledFontHasGlyph(text.codePointAt(runEnd)) == usesBundledFont) {
+                runEnd += Character.charCount(text.codePointAt(runEnd));
             }
-            var font = bundled ? bold ? BOLD : REGULAR : fallback();
-            runs.add(new Run(text.substring(from, to), font.deriveFont((float) size)));
-            from = to;
+            var font = usesBundledFont ? isBold ? BOLD : REGULAR : fallbackFont();
+            fontRuns.add(
+                    new FontRun(
+                            text.substring(runStart, runEnd), font.deriveFont((float) fontSize)));
+            runStart = runEnd;
         }
-        return runs;
+        return fontRuns;
     }
 
-    private static Font fallback() {
+    private static Font fallbackFont() {
         return new Font(Font.SANS_SERIF, Font.PLAIN, 1);
     }
 
     /// Tests whether the system's fallback font has a character.
-    static boolean isInstalled(int codePoint) {
-        return fallback().canDisplay(codePoint);
+    static boolean systemFontHasGlyph(int codePoint) {
+        return fallbackFont().canDisplay(codePoint);
     }
 
-    static boolean isBundled(int codePoint) {
+    static boolean bundledFontHasGlyph(int codePoint) {
         return REGULAR.canDisplay(codePoint);
     }
 
     /// Opens a bundled font file for embedding.
-    static InputStream file(boolean bold) {
-        var name = FOLDER + (bold ? "Roboto-Bold.ttf" : "Roboto-Regular.ttf");
-        var file = PictureFonts.class.getResourceAsStream(name);
-        if (file == null) {
+    static InputStream openFontResource(boolean isBold) {
+        var resourceName =
+                FONT_RESOURCE_FOLDER + (isBold ? "Roboto-Bold.ttf" : "Roboto-Regular.ttf");
+        var fontStream = PictureFonts.class.getResourceAsStream(resourceName);
+        if (fontStream == null) {
             throw new IllegalStateException(
-                    "the bundled font " + name + " is missing; reinstall Ironwright");
+                    "the bundled font " + resourceName + " is missing; reinstall Ironwright");
         }
-        return file;
+        return fontStream;
     }
 
-    private static Font load(boolean bold) {
-        try (var file = file(bold)) {
-            return Font.createFont(Font.TRUETYPE_FONT, file);
+    private static Font loadFont(boolean isBold) {
+        try (var fontStream = openFontResource(isBold)) {
+            return Font.createFont(Font.TRUETYPE_FONT, fontStream);
         } catch (FontFormatException e) {
             throw new IllegalStateException(
                     "the bundled Roboto font is corrupt; reinstall Ironwright", e);

@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.diagram.HostPlacement.Framed;
-import dev.ironwright.invariants.report.diagram.MeasuredShape.Ruler;
+import dev.ironwright.invariants.report.diagram.HostPlacement.SizedSubject;
+import dev.ironwright.invariants.report.diagram.MeasuredShape.ShapeMeasurer;
 import dev.ironwright.invariants.report.picture.StatePicture;
-import dev.ironwright.invariants.report.picture.StatePicture.Item;
-import dev.ironwright.invariants.report.picture.StatePicture.Subject;
+import dev.ironwright.invariants.report.picture.StatePicture.DepictedSubject;
+import dev.ironwright.invariants.report.picture.StatePicture.PictureItem;
 import dev.ironwright.protocols.Shape.Form;
 import dev.ironwright.protocols.Shape.Place;
 
@@ -23,56 +23,61 @@ final class PictureLayout {
     private static final double MIN_GAP = 26;
     private static final double MAX_GAP = 150;
 
-    private final List<StatePicture> states;
-    private final Ruler ruler = new Ruler();
-    private final Map<Subject, Framed> frames = new LinkedHashMap<>();
+    private final List<StatePicture> statePictures;
+    private final ShapeMeasurer shapeMeasurer = new ShapeMeasurer();
+    private final Map<DepictedSubject, SizedSubject> sizedSubjects = new LinkedHashMap<>();
     private double horizontalGap = MIN_GAP;
     private double verticalGap = MIN_GAP;
 
-    PictureLayout(List<StatePicture> states) {
-        this.states = states;
-        for (var state : states) {
-            state.items().forEach(item -> ruler.register(sizeKey(item.subject()), item.shape()));
+    PictureLayout(List<StatePicture> statePictures) {
+        this.statePictures = statePictures;
+        for (var statePicture : statePictures) {
+            statePicture
+                    .items()
+                    .forEach(pictureItem ->
+                            shapeMeasurer.recordBoxSizes(
+                                    sizeKey(pictureItem.subject()), pictureItem.shape()));
         }
-        for (var state : states) {
-            state.items().forEach(this::reserveRoomFor);
+        for (var statePicture : statePictures) {
+            statePicture.items().forEach(this::reserveRoomFor);
         }
     }
 
     /// Reserves room for an item of the picture. For a host or variable, enlarges its frame.
     /// For a packet, widens the gaps between the hosts so that its label fits.
-    private void reserveRoomFor(Item item) {
-        var size = ruler.measure(sizeKey(item.subject()), item.shape());
-        if (item.subject() instanceof Subject.Packet) {
-            horizontalGap = Math.max(horizontalGap, Math.min(MAX_GAP, size.width() + 50));
-            verticalGap = Math.max(verticalGap, Math.min(MAX_GAP, size.height() + 84));
+    private void reserveRoomFor(PictureItem pictureItem) {
+        var measuredShape =
+                shapeMeasurer.measure(sizeKey(pictureItem.subject()), pictureItem.shape());
+        if (pictureItem.subject() instanceof DepictedSubject.Packet) {
+            horizontalGap = Math.max(horizontalGap, Math.min(MAX_GAP, measuredShape.width() + 50));
+            verticalGap = Math.max(verticalGap, Math.min(MAX_GAP, measuredShape.height() + 84));
             return;
         }
-        double width = size.width();
-        double height = size.height();
-        if (item.subject() instanceof Subject.Host(var id, var _)) {
-            width = Math.max(width, nameWidth(id.toString()));
-            height += PictureDiagram.NAME;
+        double width = measuredShape.width();
+        double height = measuredShape.height();
+        if (pictureItem.subject() instanceof DepictedSubject.Host(var hostId, var _)) {
+            width = Math.max(width, nameWidth(hostId.toString()));
+            height += PictureDiagram.NAME_HEIGHT;
         }
-        frames.merge(
-                item.subject(),
-                new Framed(item.subject(), width, height),
-                (one, other) ->
-                        new Framed(
-                                one.subject(),
-                                Math.max(one.width(), other.width()),
-                                Math.max(one.height(), other.height())));
+        sizedSubjects.merge(
+                pictureItem.subject(),
+                new SizedSubject(pictureItem.subject(), width, height),
+                (existingSize, newSize) ->
+                        new SizedSubject(
+                                existingSize.subject(),
+                                Math.max(existingSize.width(), newSize.width()),
+                                Math.max(existingSize.height(), newSize.height())));
     }
 
     static double nameWidth(String name) {
-        return 1.08 * TextWidth.of(name, MeasuredShape.TEXT);
+        return 1.08 * TextWidth.inPixels(name, MeasuredShape.FONT_SIZE);
     }
 
-    static String sizeKey(Subject subject) {
+    static String sizeKey(DepictedSubject subject) {
         return switch (subject) {
-            case Subject.Host(var id, var _) -> id.role();
-            case Subject.Packet _ -> "packet";
-            case Subject.Value(var picture, var _) -> picture;
+            case DepictedSubject.Host(var hostId, var _) -> hostId.role();
+            case DepictedSubject.Packet _ -> "packet";
+            case DepictedSubject.OtherValue(var pictureName, var _) -> pictureName;
         };
     }
 
@@ -81,42 +86,49 @@ final class PictureLayout {
     static boolean isLeftAligned(MeasuredShape shape) {
         return shape.shape().form() == Form.ROW
                 || shape.shape().form() == Form.COLUMN
-                        && shape.parts().stream().anyMatch(PictureLayout::isLeftAligned);
+                        && shape.children().stream().anyMatch(PictureLayout::isLeftAligned);
     }
 
-    List<PictureDiagram> diagrams() {
+    List<PictureDiagram> layOutDiagrams() {
         var boundsByState =
                 new HostPlacement(
-                                frames,
-                                states.stream().map(PictureLayout::requestedPositions).toList(),
+                                sizedSubjects,
+                                statePictures.stream()
+                                        .map(PictureLayout::requestedPositions)
+                                        .toList(),
                                 horizontalGap,
                                 verticalGap)
-                        .all();
+                        .computeBoundsByState();
         var layouts = new ArrayList<SingleStateLayout>();
-        for (int i = 0; i < states.size(); i++) {
-            layouts.add(new SingleStateLayout(states.get(i), boundsByState.get(i), ruler));
+        for (int i = 0; i < statePictures.size(); i++) {
+            layouts.add(
+                    new SingleStateLayout(
+                            statePictures.get(i), boundsByState.get(i), shapeMeasurer));
         }
-        var extent =
+        var combinedBounds =
                 layouts.stream()
-                        .map(SingleStateLayout::extent)
+                        .map(SingleStateLayout::overallBounds)
                         .reduce(Rectangle2D::createUnion)
                         .orElseGet(Rectangle2D.Double::new);
         return layouts.stream()
                 .map(SingleStateLayout::diagram)
                 .map(it ->
-                        it.moved(
-                                MARGIN - extent.getX(),
-                                MARGIN - extent.getY(),
-                                extent.getWidth() + 2 * MARGIN,
-                                extent.getHeight() + 2 * MARGIN))
+                        it.translated(
+                                MARGIN - combinedBounds.getX(),
+                                MARGIN - combinedBounds.getY(),
+                                combinedBounds.getWidth() + 2 * MARGIN,
+                                combinedBounds.getHeight() + 2 * MARGIN))
                 .toList();
     }
 
-    private static Map<Subject, Optional<Place>> requestedPositions(StatePicture state) {
-        var positionsBySubject = new LinkedHashMap<Subject, Optional<Place>>();
-        state.items()
-                .forEach(item ->
-                        positionsBySubject.putIfAbsent(item.subject(), item.shape().place()));
+    private static Map<DepictedSubject, Optional<Place>> requestedPositions(
+            StatePicture statePicture) {
+        var positionsBySubject = new LinkedHashMap<DepictedSubject, Optional<Place>>();
+        statePicture
+                .items()
+                .forEach(pictureItem ->
+                        positionsBySubject.putIfAbsent(
+                                pictureItem.subject(), pictureItem.shape().place()));
         return positionsBySubject;
     }
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
 
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 public final class SequenceLayout {
 
     /// The height of the header, which holds the names of the hosts.
-    public static final double HEADER = 34;
+    public static final double HEADER_HEIGHT = 34;
 
     /// The font size of the names in the header.
-    static final double NAME_SIZE = 12;
+    static final double HOST_NAME_FONT_SIZE = 12;
 
     private static final double FOOTER_HEIGHT = 32;
     private static final int MAX_LABEL_LINES_ON_SCREEN = 8;
@@ -28,22 +28,22 @@ public final class SequenceLayout {
 
     /// A line of text, positioned by its left edge and vertical centre.
     ///
-    /// @param remark whether it is a delivery status rather than text from the model
-    public record Run(String text, double x, double y, boolean remark) {}
+    /// @param isStatusRemark whether it is a delivery status rather than text from the model
+    public record TextRun(String text, double x, double y, boolean isStatusRemark) {}
 
     /// A block of wrapped text.
     ///
     /// @param text the complete text, of which the runs may omit the end
-    public record Label(String text, Rectangle2D bounds, List<Run> runs) {}
+    public record Label(String text, Rectangle2D bounds, List<TextRun> textRuns) {}
 
     /// The title of a step, in a box on its lifeline unless it belongs to no host.
-    public record Title(Row row, Label label) {}
+    public record StepTitle(DiagramRow row, Label label) {}
 
     /// The label of one message, and the arrows of its copies.
-    public record Caption(Label label, List<Arrow> arrows) {}
+    public record MessageCaption(Label label, List<Arrow> arrows) {}
 
     /// The symbol at an end of a line.
-    public enum Tip {
+    public enum LineTip {
         NONE,
         HEAD,
         /// The packet is lost.
@@ -55,95 +55,112 @@ public final class SequenceLayout {
     }
 
     /// The line of an arrow, or of one end of a split arrow.
-    public record Wire(Arrow arrow, List<Point2D> points, Tip start, Tip end) {}
+    public record ArrowLine(Arrow arrow, List<Point2D> points, LineTip startTip, LineTip endTip) {}
 
     /// One row of the diagram.
     ///
     /// @param titles the step, followed by the specification's step if there is one
-    /// @param wires the lines that end in this row
-    public record Band(
-            double top,
-            double bottom,
-            List<Title> titles,
-            List<Caption> captions,
-            List<Wire> wires) {
+    /// @param arrowLines the lines that end in this row
+    public record RowLayout(
+            double topY,
+            double bottomY,
+            List<StepTitle> titles,
+            List<MessageCaption> captions,
+            List<ArrowLine> arrowLines) {
 
-        public Row row() {
+        public DiagramRow row() {
             return titles.getFirst().row();
         }
 
         /// Returns the bounds of the step's title.
-        public Rectangle2D box() {
+        public Rectangle2D titleBounds() {
             return titles.getFirst().label().bounds();
         }
 
         public Stream<Label> labels() {
             return Stream.concat(
-                    titles.stream().map(Title::label), captions.stream().map(Caption::label));
+                    titles.stream().map(StepTitle::label),
+                    captions.stream().map(MessageCaption::label));
         }
     }
 
-    private final VisibleSequence content;
+    private final VisibleSequence visibleSequence;
     private final LaneGrid grid;
-    private final List<Band> bands;
+    private final List<RowLayout> rowLayouts;
 
-    private SequenceLayout(VisibleSequence content, double width, double spacing, int maxLines) {
-        this.content = content;
-        var lanes = content.sequence().lanes();
+    private SequenceLayout(
+            VisibleSequence visibleSequence, double width, double laneSpacing, int maxLabelLines) {
+        this.visibleSequence = visibleSequence;
+        var lanes = visibleSequence.sequence().lanes();
         double lastNameWidth =
-                lanes.isEmpty() ? 0 : TextWidth.of(lanes.getLast().name(), NAME_SIZE);
-        grid = LaneGrid.of(lanes.size(), gutter(content), width, spacing, lastNameWidth);
-        bands = new BandBuilder(content, grid, maxLines).build();
+                lanes.isEmpty()
+                        ? 0
+                        : TextWidth.inPixels(lanes.getLast().name(), HOST_NAME_FONT_SIZE);
+        grid =
+                LaneGrid.of(
+                        lanes.size(),
+                        gutterWidth(visibleSequence),
+                        width,
+                        laneSpacing,
+                        lastNameWidth);
+        rowLayouts = new SequenceRowLayouter(visibleSequence, grid, maxLabelLines).layOutRows();
     }
 
     /// Lays out a diagram for a pane. The result is wider than the pane only if its text would
     /// otherwise be unreadable.
-    public static SequenceLayout fitting(VisibleSequence content, double width) {
-        double spacing = Math.clamp(maxTextWidth(content.sequence()) / 5, 68, 104);
-        return new SequenceLayout(content, width, spacing, MAX_LABEL_LINES_ON_SCREEN);
+    public static SequenceLayout fittedToWidth(VisibleSequence visibleSequence, double width) {
+        double laneSpacing = Math.clamp(maxTextWidth(visibleSequence.sequence()) / 5, 68, 104);
+        return new SequenceLayout(visibleSequence, width, laneSpacing, MAX_LABEL_LINES_ON_SCREEN);
     }
 
     /// Lays out a diagram at the width that suits its text.
-    public static SequenceLayout natural(VisibleSequence content) {
-        return natural(content, Double.POSITIVE_INFINITY);
+    public static SequenceLayout atNaturalWidth(VisibleSequence visibleSequence) {
+        return atNaturalWidth(visibleSequence, Double.POSITIVE_INFINITY);
     }
 
     /// Lays out a diagram for export, wrapping more text if that keeps it within a width.
-    static SequenceLayout natural(VisibleSequence content, double preferredWidth) {
-        double spacing = Math.clamp(maxTextWidth(content.sequence()) + 40, 150, 250);
-        int lanes = Math.max(2, content.sequence().lanes().size());
-        spacing = Math.clamp((preferredWidth - gutter(content)) / lanes, 120, spacing);
+    static SequenceLayout atNaturalWidth(VisibleSequence visibleSequence, double preferredWidth) {
+        double laneSpacing = Math.clamp(maxTextWidth(visibleSequence.sequence()) + 40, 150, 250);
+        int laneCount = Math.max(2, visibleSequence.sequence().lanes().size());
+        laneSpacing =
+                Math.clamp(
+                        (preferredWidth - gutterWidth(visibleSequence)) / laneCount,
+                        120,
+                        laneSpacing);
         return new SequenceLayout(
-                content,
-                Math.ceil(gutter(content) + lanes * spacing),
-                spacing - 1,
+                visibleSequence,
+                Math.ceil(gutterWidth(visibleSequence) + laneCount * laneSpacing),
+                laneSpacing - 1,
                 MAX_LABEL_LINES_IN_EXPORT);
     }
 
-    private static double maxTextWidth(Sequence sequence) {
+    private static double maxTextWidth(SequenceDiagram sequence) {
         return Stream.concat(
-                        sequence.rows().stream().map(Row::title),
+                        sequence.rows().stream().map(DiagramRow::title),
                         sequence.arrows().stream().map(Arrow::label))
-                .mapToDouble(text -> TextWidth.of(text, LabelPlacer.SIZE))
+                .mapToDouble(text -> TextWidth.inPixels(text, LabelPlacer.FONT_SIZE))
                 .max()
                 .orElse(0);
     }
 
-    private static double gutter(VisibleSequence content) {
-        int digits = content.number(content.steps().length() - 1).length();
-        return 20 + 7 * Math.max(2, digits);
+    private static double gutterWidth(VisibleSequence visibleSequence) {
+        int digitCount =
+                visibleSequence
+                        .stepNumberText(visibleSequence.stepIndexByRow().length() - 1)
+                        .length();
+        return 20 + 7 * Math.max(2, digitCount);
     }
 
-    public VisibleSequence content() {
-        return content;
+    public VisibleSequence visibleSequence() {
+        return visibleSequence;
     }
 
     LaneGrid grid() {
         return grid;
     }
 
-    public List<Band> bands() {
-        return bands;
+    public List<RowLayout> rowLayouts() {
+        return rowLayouts;
     }
 
     public double width() {
@@ -152,21 +169,21 @@ public final class SequenceLayout {
 
     /// Returns the height without the header.
     public double height() {
-        return (bands.isEmpty() ? 0 : bands.getLast().bottom()) + FOOTER_HEIGHT;
+        return (rowLayouts.isEmpty() ? 0 : rowLayouts.getLast().bottomY()) + FOOTER_HEIGHT;
     }
 
     /// Returns the width of the column of step numbers.
-    public double gutter() {
-        return grid.gutter();
+    public double gutterWidth() {
+        return grid.gutterWidth();
     }
 
     /// Returns the row that contains a coordinate, or the nearest row; -1 if there are no rows.
-    public int rowNear(double y) {
+    public int nearestRowAt(double y) {
         int low = 0;
-        int high = bands.size() - 1;
+        int high = rowLayouts.size() - 1;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (bands.get(middle).bottom() <= y) {
+            if (rowLayouts.get(middle).bottomY() <= y) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -177,16 +194,16 @@ public final class SequenceLayout {
 
     /// Splits the diagram between rows into areas of at most the given height. A taller row gets
     /// a page of its own.
-    List<Rectangle2D> pages(double maxHeight) {
-        var pages = new ArrayList<Rectangle2D>();
-        double top = 0;
-        for (var band : bands) {
-            if (band.top() > top && band.bottom() + FOOTER_HEIGHT - top > maxHeight) {
-                pages.add(new Rectangle2D.Double(0, top, width(), band.top() - top));
-                top = band.top();
+    List<Rectangle2D> pageAreas(double maxHeight) {
+        var pageAreas = new ArrayList<Rectangle2D>();
+        double topY = 0;
+        for (var rowLayout : rowLayouts) {
+            if (rowLayout.topY() > topY && rowLayout.bottomY() + FOOTER_HEIGHT - topY > maxHeight) {
+                pageAreas.add(new Rectangle2D.Double(0, topY, width(), rowLayout.topY() - topY));
+                topY = rowLayout.topY();
             }
         }
-        pages.add(new Rectangle2D.Double(0, top, width(), height() - top));
-        return pages;
+        pageAreas.add(new Rectangle2D.Double(0, topY, width(), height() - topY));
+        return pageAreas;
     }
 }

@@ -1,11 +1,11 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.diagram.MeasuredShape.Ruler;
-import dev.ironwright.invariants.report.diagram.PictureDiagram.Name;
-import dev.ironwright.invariants.report.diagram.PictureDiagram.Placed;
+import dev.ironwright.invariants.report.diagram.MeasuredShape.ShapeMeasurer;
+import dev.ironwright.invariants.report.diagram.PictureDiagram.HostLabel;
+import dev.ironwright.invariants.report.diagram.PictureDiagram.PlacedShape;
 import dev.ironwright.invariants.report.picture.StatePicture;
-import dev.ironwright.invariants.report.picture.StatePicture.Item;
-import dev.ironwright.invariants.report.picture.StatePicture.Subject;
+import dev.ironwright.invariants.report.picture.StatePicture.DepictedSubject;
+import dev.ironwright.invariants.report.picture.StatePicture.PictureItem;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Shape;
 
@@ -22,106 +22,122 @@ import java.util.Objects;
 final class SingleStateLayout {
 
     private static final int MAX_MESSAGES_PER_LABEL = 4;
-    private static final double GAP = 8;
+    private static final double FOOTNOTE_GAP = 8;
 
-    private final Ruler ruler;
-    private final List<Placed> shapes = new ArrayList<>();
-    private final List<Name> names = new ArrayList<>();
-    private final List<List<Point2D>> arrows = new ArrayList<>();
+    private final ShapeMeasurer shapeMeasurer;
+    private final List<PlacedShape> shapes = new ArrayList<>();
+    private final List<HostLabel> hostLabels = new ArrayList<>();
+    private final List<List<Point2D>> arrowPolylines = new ArrayList<>();
 
     /// The bounds of each host, including its name.
     private final Map<HostId, Rectangle2D> boundsByHost = new LinkedHashMap<>();
 
     private final List<Rectangle2D> occupiedAreas = new ArrayList<>();
-    private Rectangle2D extent = new Rectangle2D.Double();
+    private Rectangle2D overallBounds = new Rectangle2D.Double();
 
-    SingleStateLayout(StatePicture state, Map<Subject, Rectangle2D> framesBySubject, Ruler ruler) {
-        this.ruler = ruler;
-        framesBySubject.values().forEach(this::reserve);
-        for (var item : state.items()) {
-            var frame = framesBySubject.get(item.subject());
-            if (frame != null && item.shape().form() != Shape.Form.NOTHING) {
-                addShape(item, frame);
+    SingleStateLayout(
+            StatePicture statePicture,
+            Map<DepictedSubject, Rectangle2D> areasBySubject,
+            ShapeMeasurer shapeMeasurer) {
+        this.shapeMeasurer = shapeMeasurer;
+        areasBySubject.values().forEach(this::extendBoundsTo);
+        for (var pictureItem : statePicture.items()) {
+            var assignedArea = areasBySubject.get(pictureItem.subject());
+            if (assignedArea != null && pictureItem.shape().form() != Shape.Form.NOTHING) {
+                addShape(pictureItem, assignedArea);
             }
         }
-        layOutPackets(state);
+        layOutPackets(statePicture);
     }
 
     /// Returns the area that is occupied in this state or reserved for another.
-    Rectangle2D extent() {
-        return extent;
+    Rectangle2D overallBounds() {
+        return overallBounds;
     }
 
     /// Returns the picture, which is not yet translated to the origin.
     PictureDiagram diagram() {
-        return new PictureDiagram(0, 0, shapes, names, arrows);
+        return new PictureDiagram(0, 0, shapes, hostLabels, arrowPolylines);
     }
 
-    private void reserve(Rectangle2D at) {
-        extent = extent.isEmpty() ? at : extent.createUnion(at);
+    private void extendBoundsTo(Rectangle2D area) {
+        overallBounds = overallBounds.isEmpty() ? area : overallBounds.createUnion(area);
     }
 
-    private void addShape(Item item, Rectangle2D frame) {
-        var shape = ruler.measure(PictureLayout.sizeKey(item.subject()), item.shape());
-        boolean leftAligned = PictureLayout.isLeftAligned(shape);
-        double anchor = leftAligned ? 0 : 0.5;
-        double x = frame.getX() + anchor * (frame.getWidth() - shape.width());
-        double y = frame.getY();
+    private void addShape(PictureItem pictureItem, Rectangle2D assignedArea) {
+        var shape =
+                shapeMeasurer.measure(
+                        PictureLayout.sizeKey(pictureItem.subject()), pictureItem.shape());
+        boolean isLeftAligned = PictureLayout.isLeftAligned(shape);
+        double horizontalAnchor = isLeftAligned ? 0 : 0.5;
+        double x =
+                assignedArea.getX() + horizontalAnchor * (assignedArea.getWidth() - shape.width());
+        double y = assignedArea.getY();
         Rectangle2D drawnBounds = new Rectangle2D.Double(x, y, shape.width(), shape.height());
-        if (item.subject() instanceof Subject.Host(var id, int role)) {
-            double nameX = frame.getX() + anchor * frame.getWidth();
-            double width = PictureLayout.nameWidth(id.toString());
-            names.add(new Name(id.toString(), role, nameX, y + PictureDiagram.NAME / 2, anchor));
-            y += PictureDiagram.NAME;
+        if (pictureItem.subject() instanceof DepictedSubject.Host(var hostId, int roleIndex)) {
+            double nameX = assignedArea.getX() + horizontalAnchor * assignedArea.getWidth();
+            double nameWidth = PictureLayout.nameWidth(hostId.toString());
+            hostLabels.add(
+                    new HostLabel(
+                            hostId.toString(),
+                            roleIndex,
+                            nameX,
+                            y + PictureDiagram.NAME_HEIGHT / 2,
+                            horizontalAnchor));
+            y += PictureDiagram.NAME_HEIGHT;
             drawnBounds =
                     new Rectangle2D.Double(x, y, shape.width(), shape.height())
                             .createUnion(
                                     new Rectangle2D.Double(
-                                            nameX - anchor * width,
-                                            frame.getY(),
-                                            width,
-                                            PictureDiagram.NAME));
-            boundsByHost.put(id, drawnBounds);
+                                            nameX - horizontalAnchor * nameWidth,
+                                            assignedArea.getY(),
+                                            nameWidth,
+                                            PictureDiagram.NAME_HEIGHT));
+            boundsByHost.put(hostId, drawnBounds);
         }
-        shapes.add(new Placed(shape, x, y, false));
+        shapes.add(new PlacedShape(shape, x, y, false));
         occupiedAreas.add(drawnBounds);
     }
 
-    private void layOutPackets(StatePicture state) {
-        var messages = new LinkedHashMap<Subject.Packet, Map<Shape, Integer>>();
-        for (var item : state.items()) {
-            if (item.subject() instanceof Subject.Packet packet
-                    && item.shape().form() != Shape.Form.NOTHING
+    private void layOutPackets(StatePicture statePicture) {
+        var messageCountsByRoute = new LinkedHashMap<DepictedSubject.Packet, Map<Shape, Integer>>();
+        for (var pictureItem : statePicture.items()) {
+            if (pictureItem.subject() instanceof DepictedSubject.Packet packet
+                    && pictureItem.shape().form() != Shape.Form.NOTHING
                     && boundsByHost.containsKey(packet.source())
                     && boundsByHost.containsKey(packet.destination())) {
-                messages.computeIfAbsent(packet, _ -> new LinkedHashMap<>())
-                        .merge(item.shape(), 1, Integer::sum);
+                messageCountsByRoute
+                        .computeIfAbsent(packet, _ -> new LinkedHashMap<>())
+                        .merge(pictureItem.shape(), 1, Integer::sum);
             }
         }
         var router = new ArrowRouter(occupiedAreas);
         double maxLabelWidth =
-                messages.values().stream()
-                        .mapToDouble(label -> ruler.measure("packet", combinedLabel(label)).width())
+                messageCountsByRoute.values().stream()
+                        .mapToDouble(routeLabel ->
+                                shapeMeasurer.measure("packet", combinedLabel(routeLabel)).width())
                         .max()
                         .orElse(0);
-        for (var packet : messages.keySet()) {
-            arrows.add(
-                    router.route(
+        for (var packet : messageCountsByRoute.keySet()) {
+            arrowPolylines.add(
+                    router.routeArrow(
                             boundsOf(packet.source()),
                             boundsOf(packet.destination()),
                             isWithinColumn(packet),
                             maxLabelWidth));
         }
-        arrows.forEach(arrow -> arrow.forEach(at -> reserve(squareAround(at))));
-        var unplacedLabels = new ArrayList<Map.Entry<Subject.Packet, Shape>>();
+        arrowPolylines.forEach(
+                arrow -> arrow.forEach(point -> extendBoundsTo(squareAround(point))));
+        var unplacedLabels = new ArrayList<Map.Entry<DepictedSubject.Packet, Shape>>();
         int arrowIndex = 0;
-        for (var routeMessages : messages.entrySet()) {
-            var label = combinedLabel(routeMessages.getValue());
-            if (!placeLabel(label, router, arrows.get(arrowIndex++))) {
-                unplacedLabels.add(Map.entry(routeMessages.getKey(), label));
+        for (var routeMessages : messageCountsByRoute.entrySet()) {
+            var routeLabel = combinedLabel(routeMessages.getValue());
+            if (!tryPlaceLabel(routeLabel, router, arrowPolylines.get(arrowIndex++))) {
+                unplacedLabels.add(Map.entry(routeMessages.getKey(), routeLabel));
             }
         }
-        unplacedLabels.forEach(each -> listBelowPicture(each.getKey(), each.getValue()));
+        unplacedLabels.forEach(unplacedLabel ->
+                listBelowPicture(unplacedLabel.getKey(), unplacedLabel.getValue()));
     }
 
     private Rectangle2D boundsOf(HostId host) {
@@ -130,71 +146,80 @@ final class SingleStateLayout {
 
     /// Returns whether a packet travels between hosts of one role that are stacked in a
     /// left-aligned column.
-    private boolean isWithinColumn(Subject.Packet packet) {
+    private boolean isWithinColumn(DepictedSubject.Packet packet) {
         return packet.source().role().equals(packet.destination().role())
-                && names.stream()
-                                .filter(name -> name.anchor() == 0)
-                                .filter(name ->
-                                        name.name().equals(packet.source().toString())
-                                                || name.name()
+                && hostLabels.stream()
+                                .filter(hostLabel -> hostLabel.horizontalAnchor() == 0)
+                                .filter(hostLabel ->
+                                        hostLabel.name().equals(packet.source().toString())
+                                                || hostLabel
+                                                        .name()
                                                         .equals(packet.destination().toString()))
-                                .mapToDouble(Name::x)
+                                .mapToDouble(HostLabel::x)
                                 .distinct()
                                 .count()
                         == 1;
     }
 
-    private static Rectangle2D squareAround(Point2D at) {
-        return new Rectangle2D.Double(at.getX() - 4, at.getY() - 4, 8, 8);
+    private static Rectangle2D squareAround(Point2D centre) {
+        return new Rectangle2D.Double(centre.getX() - 4, centre.getY() - 4, 8, 8);
     }
 
     /// Places a label on an arrow. Returns false if there is no room.
-    private boolean placeLabel(Shape label, ArrowRouter router, List<Point2D> route) {
-        var size = ruler.measure("packet", label);
-        var bounds = router.label(route, size.width(), size.height());
-        bounds.ifPresent(it -> addShape(size, it));
+    private boolean tryPlaceLabel(Shape label, ArrowRouter router, List<Point2D> route) {
+        var measuredLabel = shapeMeasurer.measure("packet", label);
+        var bounds = router.placeLabel(route, measuredLabel.width(), measuredLabel.height());
+        bounds.ifPresent(it -> addShape(measuredLabel, it));
         return bounds.isPresent();
     }
 
     /// Adds a line below the picture that lists the messages from one host to another. It is
     /// used when their label does not fit on the arrow.
-    private void listBelowPicture(Subject.Packet packet, Shape label) {
-        var names = text("%s → %s ".formatted(packet.source(), packet.destination()));
-        var size = ruler.measure("packet", compoundShape(Shape.Form.ROW, List.of(names, label)));
+    private void listBelowPicture(DepictedSubject.Packet packet, Shape label) {
+        var endpointsLabel = textShape("%s → %s ".formatted(packet.source(), packet.destination()));
+        var measuredLabel =
+                shapeMeasurer.measure(
+                        "packet", compoundShape(Shape.Form.ROW, List.of(endpointsLabel, label)));
         addShape(
-                size,
+                measuredLabel,
                 new Rectangle2D.Double(
-                        extent.getX(), extent.getMaxY() + GAP, size.width(), size.height()));
+                        overallBounds.getX(),
+                        overallBounds.getMaxY() + FOOTNOTE_GAP,
+                        measuredLabel.width(),
+                        measuredLabel.height()));
     }
 
-    private void addShape(MeasuredShape label, Rectangle2D at) {
-        shapes.add(new Placed(label, at.getX(), at.getY(), true));
-        reserve(at);
+    private void addShape(MeasuredShape label, Rectangle2D labelBounds) {
+        shapes.add(new PlacedShape(label, labelBounds.getX(), labelBounds.getY(), true));
+        extendBoundsTo(labelBounds);
     }
 
     /// Combines the messages from one host to another into one label, showing equal messages
     /// once with a count.
-    private static Shape combinedLabel(Map<Shape, Integer> messages) {
-        var entries = new ArrayList<Shape>();
-        messages.forEach((message, copyCount) ->
-                entries.add(
+    private static Shape combinedLabel(Map<Shape, Integer> copyCountByMessage) {
+        var messageShapes = new ArrayList<Shape>();
+        copyCountByMessage.forEach((message, copyCount) ->
+                messageShapes.add(
                         copyCount == 1
                                 ? message
                                 : compoundShape(
-                                        Shape.Form.ROW, List.of(message, text("×" + copyCount)))));
-        if (entries.size() > MAX_MESSAGES_PER_LABEL) {
-            int omittedCount = entries.size() - MAX_MESSAGES_PER_LABEL + 1;
-            entries.subList(MAX_MESSAGES_PER_LABEL - 1, entries.size()).clear();
-            entries.add(text("and %d more".formatted(omittedCount)));
+                                        Shape.Form.ROW,
+                                        List.of(message, textShape("×" + copyCount)))));
+        if (messageShapes.size() > MAX_MESSAGES_PER_LABEL) {
+            int omittedCount = messageShapes.size() - MAX_MESSAGES_PER_LABEL + 1;
+            messageShapes.subList(MAX_MESSAGES_PER_LABEL - 1, messageShapes.size()).clear();
+            messageShapes.add(textShape("and %d more".formatted(omittedCount)));
         }
-        return entries.size() == 1 ? entries.getFirst() : compoundShape(Shape.Form.COLUMN, entries);
+        return messageShapes.size() == 1
+                ? messageShapes.getFirst()
+                : compoundShape(Shape.Form.COLUMN, messageShapes);
     }
 
-    private static Shape text(String text) {
+    private static Shape textShape(String text) {
         return Shape.of(Shape.Form.TEXT, text, List.of());
     }
 
-    private static Shape compoundShape(Shape.Form form, List<Shape> parts) {
-        return Shape.of(form, "", parts);
+    private static Shape compoundShape(Shape.Form form, List<Shape> children) {
+        return Shape.of(form, "", children);
     }
 }

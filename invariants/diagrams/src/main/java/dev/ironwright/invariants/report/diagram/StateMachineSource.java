@@ -12,51 +12,66 @@ import java.util.stream.Collectors;
 final class StateMachineSource {
 
     private final StateMachine machine;
-    private final UnaryOperator<String> escape;
+    private final UnaryOperator<String> escaper;
     private final StringBuilder source = new StringBuilder();
 
-    private StateMachineSource(StateMachine machine, UnaryOperator<String> escape) {
+    private StateMachineSource(StateMachine machine, UnaryOperator<String> escaper) {
         this.machine = machine;
-        this.escape = escape;
+        this.escaper = escaper;
     }
 
-    static String mermaid(StateMachine machine) {
-        return "stateDiagram-v2\n" + new StateMachineSource(machine, DiagramText::mermaid).lines();
+    static String toMermaid(StateMachine machine) {
+        return "stateDiagram-v2\n"
+                + new StateMachineSource(machine, SequenceSourceExporter::escapeMermaid)
+                        .formatStatements();
     }
 
-    static String plantUml(StateMachine machine) {
+    static String toPlantUml(StateMachine machine) {
         return "@startuml\nhide empty description\n"
-                + new StateMachineSource(machine, DiagramText::plantUml).lines()
+                + new StateMachineSource(machine, SequenceSourceExporter::escapePlantUml)
+                        .formatStatements()
                 + "@enduml\n";
     }
 
-    private String lines() {
+    private String formatStatements() {
         for (int i = 0; i < machine.nodes().size(); i++) {
             source.append(
                     "state \"%s\" as s%d\n"
-                            .formatted(joined(machine.nodes().get(i).lines(), ", "), i));
+                            .formatted(
+                                    escapeAndJoin(machine.nodes().get(i).labelLines(), ", "), i));
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
-            if (machine.nodes().get(i).initial()) {
+            if (machine.nodes().get(i).isInitial()) {
                 source.append("[*] --> s%d\n".formatted(i));
             }
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
-            appendTransition(i, i, machine.nodes().get(i).staying());
+            appendTransition(i, i, machine.nodes().get(i).selfLoopLabels());
         }
-        machine.edges().forEach(edge -> appendTransition(edge.from(), edge.to(), edge.steps()));
+        machine.edges()
+                .forEach(edge ->
+                        appendTransition(
+                                edge.sourceNodeIndex(),
+                                edge.targetNodeIndex(),
+                                edge.transitionLabels()));
         return source.toString();
     }
 
-    private void appendTransition(int from, int to, Collection<TransitionLabel> labels) {
+    private void appendTransition(
+            int sourceNodeIndex, int targetNodeIndex, Collection<TransitionLabel> labels) {
         if (!labels.isEmpty()) {
-            var texts = labels.stream().map(TransitionLabel::text).toList();
-            source.append("s%d --> s%d : %s\n".formatted(from, to, joined(texts, "\\n")));
+            var labelTexts = labels.stream().map(TransitionLabel::text).toList();
+            source.append(
+                    "s%d --> s%d : %s\n"
+                            .formatted(
+                                    sourceNodeIndex,
+                                    targetNodeIndex,
+                                    escapeAndJoin(labelTexts, "\\n")));
         }
     }
 
     /// Escapes the lines and joins them with a separator, which is not escaped.
-    private String joined(List<String> lines, String separator) {
-        return lines.stream().map(escape).collect(Collectors.joining(separator));
+    private String escapeAndJoin(List<String> lines, String separator) {
+        return lines.stream().map(escaper).collect(Collectors.joining(separator));
     }
 }

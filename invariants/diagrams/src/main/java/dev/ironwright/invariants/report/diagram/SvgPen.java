@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 /// A [Pen] that produces SVG markup.
 final class SvgPen implements Pen {
 
-    private final StringBuilder content = new StringBuilder();
+    private final StringBuilder svgElements = new StringBuilder();
 
     /// Returns a drawing as an SVG element, which is also a valid file.
-    static String svg(Drawing drawing) {
+    static String renderSvg(Drawing drawing) {
         var pen = new SvgPen();
-        drawing.on(pen);
+        drawing.draw(pen);
         return pen.svgDocument(drawing.width(), drawing.height());
     }
 
@@ -27,87 +27,100 @@ final class SvgPen implements Pen {
         <rect width="100%%" height="100%%" fill="#ffffff"/>
         %3$s</svg>
         """
-                .formatted(formatNumber(width), formatNumber(height), content);
+                .formatted(formatNumber(width), formatNumber(height), svgElements);
     }
 
     @Override
-    public void line(Point2D from, Point2D to, double width, boolean dashed, Color colour) {
-        add(
+    public void drawLine(
+            Point2D startPoint,
+            Point2D endPoint,
+            double strokeWidth,
+            boolean isDashed,
+            Color colour) {
+        appendElement(
                 "<line x1=\"%s\" y1=\"%s\" x2=\"%s\" y2=\"%s\" stroke=\"%s\" stroke-width=\"%s\"%s/>"
                         .formatted(
-                                formatNumber(from.getX()),
-                                formatNumber(from.getY()),
-                                formatNumber(to.getX()),
-                                formatNumber(to.getY()),
+                                formatNumber(startPoint.getX()),
+                                formatNumber(startPoint.getY()),
+                                formatNumber(endPoint.getX()),
+                                formatNumber(endPoint.getY()),
                                 hexColour(colour),
-                                formatNumber(width),
-                                dashed ? " stroke-dasharray=\"5 4\"" : ""));
+                                formatNumber(strokeWidth),
+                                isDashed ? " stroke-dasharray=\"5 4\"" : ""));
     }
 
     @Override
-    public void path(List<Point2D> points, double width, Color colour) {
-        add(
+    public void drawPolyline(List<Point2D> points, double strokeWidth, Color colour) {
+        appendElement(
                 "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"%s\"/>"
-                        .formatted(points(points), hexColour(colour), formatNumber(width)));
+                        .formatted(
+                                formatPoints(points),
+                                hexColour(colour),
+                                formatNumber(strokeWidth)));
     }
 
     @Override
-    public void shape(List<Point2D> corners, Color fill) {
-        add("<polygon points=\"%s\" fill=\"%s\"/>".formatted(points(corners), hexColour(fill)));
+    public void fillPolygon(List<Point2D> corners, Color fillColour) {
+        appendElement(
+                "<polygon points=\"%s\" fill=\"%s\"/>"
+                        .formatted(formatPoints(corners), hexColour(fillColour)));
     }
 
-    private static String points(List<Point2D> points) {
+    private static String formatPoints(List<Point2D> points) {
         return points.stream()
-                .map(each -> formatNumber(each.getX()) + "," + formatNumber(each.getY()))
+                .map(point -> formatNumber(point.getX()) + "," + formatNumber(point.getY()))
                 .collect(Collectors.joining(" "));
     }
 
     @Override
-    public void oval(Bounds bounds, Color fill, Color border) {
-        add(
+    public void drawOval(Bounds bounds, Color fillColour, Color borderColour) {
+        appendElement(
                 "<ellipse cx=\"%s\" cy=\"%s\" rx=\"%s\" ry=\"%s\" fill=\"%s\" stroke=\"%s\"/>"
                         .formatted(
                                 formatNumber(bounds.x() + bounds.width() / 2),
                                 formatNumber(bounds.y() + bounds.height() / 2),
                                 formatNumber(bounds.width() / 2),
                                 formatNumber(bounds.height() / 2),
-                                hexColour(fill),
-                                hexColour(border)));
+                                hexColour(fillColour),
+                                hexColour(borderColour)));
     }
 
     @Override
-    public void box(Bounds bounds, Color fill, Color border) {
-        add(
+    public void drawRoundedBox(Bounds bounds, Color fillColour, Color borderColour) {
+        appendElement(
                 "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" rx=\"4\" fill=\"%s\" stroke=\"%s\"/>"
                         .formatted(
                                 formatNumber(bounds.x()),
                                 formatNumber(bounds.y()),
                                 formatNumber(bounds.width()),
                                 formatNumber(bounds.height()),
-                                hexColour(fill),
-                                hexColour(border)));
+                                hexColour(fillColour),
+                                hexColour(borderColour)));
     }
 
     @Override
-    public void text(String text, Point2D position, Type textStyle, String fullText) {
-        var anchor = textStyle.anchor() == 0 ? "start" : textStyle.anchor() == 1 ? "end" : "middle";
-        add(
+    public void drawText(String text, Point2D position, TextStyle textStyle, String fullText) {
+        var textAnchor =
+                textStyle.horizontalAnchor() == 0
+                        ? "start"
+                        : textStyle.horizontalAnchor() == 1 ? "end" : "middle";
+        appendElement(
                 "<text x=\"%s\" y=\"%s\" font-size=\"%s\"%s text-anchor=\"%s\" fill=\"%s\">%s%s</text>"
                         .formatted(
                                 formatNumber(position.getX()),
-                                formatNumber(position.getY() + textStyle.size() * 0.35),
-                                formatNumber(textStyle.size()),
-                                textStyle.bold() ? " font-weight=\"600\"" : "",
-                                anchor,
+                                formatNumber(position.getY() + textStyle.fontSize() * 0.35),
+                                formatNumber(textStyle.fontSize()),
+                                textStyle.isBold() ? " font-weight=\"600\"" : "",
+                                textAnchor,
                                 hexColour(textStyle.colour()),
                                 text.equals(fullText)
                                         ? ""
-                                        : "<title>" + escaped(fullText) + "</title>",
-                                escaped(text)));
+                                        : "<title>" + escapeXml(fullText) + "</title>",
+                                escapeXml(text)));
     }
 
-    private void add(String element) {
-        content.append(element).append('\n');
+    private void appendElement(String element) {
+        svgElements.append(element).append('\n');
     }
 
     /// Formats a number with one decimal, independently of the locale.
@@ -119,7 +132,7 @@ final class SvgPen implements Pen {
         return "#" + HexFormat.of().toHexDigits(colour.getRGB() & 0xffffff, 6);
     }
 
-    private static String escaped(String text) {
+    private static String escapeXml(String text) {
         return XmlEscapers.xmlContentEscaper().escape(text);
     }
 }

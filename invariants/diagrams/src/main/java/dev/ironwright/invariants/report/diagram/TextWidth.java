@@ -7,35 +7,37 @@ final class TextWidth {
 
     private static final String NARROW_CHARACTERS = "iljtfrI.,:;|'()[] ";
     private static final String WIDE_CHARACTERS = "mwMW@—→…%⏎";
-    private static final String OPERATORS = "=+#<>~&×−";
+    private static final String OPERATOR_CHARACTERS = "=+#<>~&×−";
 
     private static final double[] ASCII_WIDTHS =
-            IntStream.range(0, 128).mapToDouble(TextWidth::estimate).toArray();
+            IntStream.range(0, 128).mapToDouble(TextWidth::estimateRelativeWidth).toArray();
 
     private TextWidth() {}
 
     /// Returns the width of a text in pixels.
-    static double of(String text, double size) {
+    static double inPixels(String text, double fontSize) {
         double width = 0;
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-            width += of(text.codePointAt(i));
+            width += relativeWidthOf(text.codePointAt(i));
         }
-        return width * size;
+        return width * fontSize;
     }
 
     /// Returns the width of a character as a multiple of the font size.
-    static double of(int codePoint) {
-        return codePoint < ASCII_WIDTHS.length ? ASCII_WIDTHS[codePoint] : estimate(codePoint);
+    static double relativeWidthOf(int codePoint) {
+        return codePoint < ASCII_WIDTHS.length
+                ? ASCII_WIDTHS[codePoint]
+                : estimateRelativeWidth(codePoint);
     }
 
-    private static double estimate(int codePoint) {
+    private static double estimateRelativeWidth(int codePoint) {
         if (NARROW_CHARACTERS.indexOf(codePoint) >= 0) {
             return 0.38;
         }
         if (Character.isIdeographic(codePoint) || isFullWidth(codePoint)) {
             return 1.02;
         }
-        if (OPERATORS.indexOf(codePoint) >= 0) {
+        if (OPERATOR_CHARACTERS.indexOf(codePoint) >= 0) {
             return 0.8;
         }
         if (Character.isDigit(codePoint)) {

@@ -10,34 +10,38 @@ import java.util.stream.IntStream;
 /// The part of a sequence diagram that is displayed, after hosts are hidden and repeated steps are
 /// collapsed.
 ///
-/// @param steps each row's step index in the trace; for a collapsed row, that of its last step
-/// @param failing whether the last row is an error
-public record VisibleSequence(Sequence sequence, ImmutableIntArray steps, boolean failing) {
+/// @param stepIndexByRow each row's step index in the trace; for a collapsed row, that of its
+///     last step
+/// @param endsInError whether the last row is an error
+public record VisibleSequence(
+        SequenceDiagram sequence, ImmutableIntArray stepIndexByRow, boolean endsInError) {
 
     /// Returns a diagram in which every step is visible.
-    public static VisibleSequence of(Sequence fullSequence) {
+    public static VisibleSequence of(SequenceDiagram fullSequence) {
         return new VisibleSequence(
                 fullSequence,
                 ImmutableIntArray.copyOf(IntStream.range(0, fullSequence.rows().size())),
                 false);
     }
 
-    public VisibleSequence withFailing(boolean endsInError) {
-        return new VisibleSequence(sequence, steps, endsInError);
+    public VisibleSequence withEndsInError(boolean hasFinalError) {
+        return new VisibleSequence(sequence, stepIndexByRow, hasFinalError);
     }
 
     /// Returns the step that a row shows, or the argument if there is no such row.
-    public int step(int row) {
-        return row >= 0 && row < steps.length() ? steps.get(row) : row;
+    public int stepOfRow(int rowIndex) {
+        return rowIndex >= 0 && rowIndex < stepIndexByRow.length()
+                ? stepIndexByRow.get(rowIndex)
+                : rowIndex;
     }
 
     /// Returns the row that shows a step, or the preceding row if the step is hidden.
-    public int near(int step) {
+    public int nearestRowOfStep(int stepIndex) {
         int low = 0;
-        int high = steps.length();
+        int high = stepIndexByRow.length();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (steps.get(middle) <= step) {
+            if (stepIndexByRow.get(middle) <= stepIndex) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -47,29 +51,33 @@ public record VisibleSequence(Sequence sequence, ImmutableIntArray steps, boolea
     }
 
     /// Returns the row that shows a step, or -1 if the step is hidden.
-    public int row(int step) {
-        int nearestRow = near(step);
-        return nearestRow < steps.length() && steps.get(nearestRow) == step ? nearestRow : -1;
+    public int rowOfStep(int stepIndex) {
+        int nearestRow = nearestRowOfStep(stepIndex);
+        return nearestRow < stepIndexByRow.length() && stepIndexByRow.get(nearestRow) == stepIndex
+                ? nearestRow
+                : -1;
     }
 
     /// Returns the number that is printed next to a row.
-    String number(int row) {
-        return String.valueOf(TraceTree.number(step(row)));
+    String stepNumberText(int rowIndex) {
+        return String.valueOf(TraceTree.displayNumber(stepOfRow(rowIndex)));
     }
 
     /// Describes the cycle of an infinite trace.
     Optional<String> loopCaption() {
-        if (sequence.loop().isEmpty()) {
+        if (sequence.loopStartRow().isEmpty()) {
             return Optional.empty();
         }
-        int first = sequence.loop().getAsInt() + 1;
-        int last = sequence.rows().size() - 1;
-        if (first > last) {
+        int firstLoopRow = sequence.loopStartRow().getAsInt() + 1;
+        int lastLoopRow = sequence.rows().size() - 1;
+        if (firstLoopRow > lastLoopRow) {
             return Optional.of("stutters forever");
         }
         return Optional.of(
-                first == last
-                        ? "step %s repeats forever".formatted(number(first))
-                        : "steps %s to %s repeat forever".formatted(number(first), number(last)));
+                firstLoopRow == lastLoopRow
+                        ? "step %s repeats forever".formatted(stepNumberText(firstLoopRow))
+                        : "steps %s to %s repeat forever"
+                                .formatted(
+                                        stepNumberText(firstLoopRow), stepNumberText(lastLoopRow)));
     }
 }

@@ -12,57 +12,69 @@ record WrappedText(List<String> lines, double width) {
 
     /// Breaks text between arguments if possible, otherwise between the words of an identifier,
     /// otherwise anywhere. Text beyond `maxLines` is replaced by an ellipsis.
-    static WrappedText of(String text, double size, double maxWidth, int maxLines) {
+    static WrappedText wrap(String text, double fontSize, double maxWidth, int maxLines) {
         var lines = new ArrayList<String>();
-        int from = 0;
+        int lineStart = 0;
         do {
-            int end = fittingEnd(text, from, size, maxWidth);
-            if (end < text.length() && lines.size() == maxLines - 1) {
-                end = fittingEnd(text, from, size, maxWidth - TextWidth.of(ELLIPSIS, size));
-                lines.add(text.substring(from, end) + ELLIPSIS);
+            int endIndex = lastFittingIndex(text, lineStart, fontSize, maxWidth);
+            if (endIndex < text.length() && lines.size() == maxLines - 1) {
+                endIndex =
+                        lastFittingIndex(
+                                text,
+                                lineStart,
+                                fontSize,
+                                maxWidth - TextWidth.inPixels(ELLIPSIS, fontSize));
+                lines.add(text.substring(lineStart, endIndex) + ELLIPSIS);
                 break;
             }
-            end = end < text.length() ? lineEnd(text, from, end) : end;
-            lines.add(text.substring(from, end).stripTrailing());
-            from = end < text.length() && text.charAt(end) == ' ' ? end + 1 : end;
-        } while (from < text.length());
+            endIndex =
+                    endIndex < text.length() ? findLineBreak(text, lineStart, endIndex) : endIndex;
+            lines.add(text.substring(lineStart, endIndex).stripTrailing());
+            lineStart =
+                    endIndex < text.length() && text.charAt(endIndex) == ' '
+                            ? endIndex + 1
+                            : endIndex;
+        } while (lineStart < text.length());
         double width = 0;
         for (var line : lines) {
-            width = Math.max(width, TextWidth.of(line, size));
+            width = Math.max(width, TextWidth.inPixels(line, fontSize));
         }
         return new WrappedText(lines, width);
     }
 
     /// Returns the end of the longest substring that fits, which has at least one character.
-    private static int fittingEnd(String text, int from, double size, double maxWidth) {
+    private static int lastFittingIndex(
+            String text, int lineStart, double fontSize, double maxWidth) {
         double width = 0;
-        int end = from;
-        while (end < text.length()) {
-            int character = text.codePointAt(end);
-            width += TextWidth.of(character) * size;
-            if (width > maxWidth + 1e-6 && end > from) {
+        int endIndex = lineStart;
+        while (endIndex < text.length()) {
+            int codePoint = text.codePointAt(endIndex);
+            width += TextWidth.relativeWidthOf(codePoint) * fontSize;
+            if (width > maxWidth + 1e-6 && endIndex > lineStart) {
                 break;
             }
-            end += Character.charCount(character);
+            endIndex += Character.charCount(codePoint);
         }
-        return end;
+        return endIndex;
     }
 
-    private static int lineEnd(String text, int from, int limit) {
-        for (int end = limit; end > from + (limit - from) / 3; end--) {
-            if (text.charAt(end) == ' ' || text.charAt(end - 1) == '(') {
-                return end;
+    private static int findLineBreak(String text, int lineStart, int maxEndIndex) {
+        for (int endIndex = maxEndIndex;
+                endIndex > lineStart + (maxEndIndex - lineStart) / 3;
+                endIndex--) {
+            if (text.charAt(endIndex) == ' ' || text.charAt(endIndex - 1) == '(') {
+                return endIndex;
             }
         }
-        for (int end = limit; end > from; end--) {
-            char before = text.charAt(end - 1);
-            char after = text.charAt(end);
-            if (after == ' '
-                    || "(=_".indexOf(before) >= 0
-                    || !Character.isUpperCase(before) && Character.isUpperCase(after)) {
-                return end;
+        for (int endIndex = maxEndIndex; endIndex > lineStart; endIndex--) {
+            char charBefore = text.charAt(endIndex - 1);
+            char charAfter = text.charAt(endIndex);
+            if (charAfter == ' '
+                    || "(=_".indexOf(charBefore) >= 0
+                    || !Character.isUpperCase(charBefore) && Character.isUpperCase(charAfter)) {
+                return endIndex;
             }
         }
-        return limit;
+        return maxEndIndex;
     }
 }

@@ -24,24 +24,26 @@ final class NodeOrder {
 
     /// Returns the indices of the nodes in canonical order.
     List<Integer> sortedIndices() {
-        var byName = Comparator.comparing((Integer index) -> nodes.get(index).lines().toString());
+        var byName =
+                Comparator.comparing(
+                        (Integer nodeIndex) -> nodes.get(nodeIndex).labelLines().toString());
         var visitedNodes =
                 new LinkedHashSet<>(
                         nodeIndices()
-                                .filter(index -> nodes.get(index).initial())
+                                .filter(nodeIndex -> nodes.get(nodeIndex).isInitial())
                                 .sorted(byName)
                                 .toList());
-        var queue = new ArrayList<>(visitedNodes);
-        while (!queue.isEmpty()) {
-            var from = queue.removeFirst();
+        var nodeQueue = new ArrayList<>(visitedNodes);
+        while (!nodeQueue.isEmpty()) {
+            var currentNode = nodeQueue.removeFirst();
             edges.stream()
-                    .filter(edge -> edge.from() == from)
+                    .filter(edge -> edge.sourceNodeIndex() == currentNode)
                     .sorted(
-                            Comparator.comparing((Edge edge) -> edge.steps().first())
-                                    .thenComparing(Edge::to, byName))
-                    .map(Edge::to)
+                            Comparator.comparing((Edge edge) -> edge.transitionLabels().first())
+                                    .thenComparing(Edge::targetNodeIndex, byName))
+                    .map(Edge::targetNodeIndex)
                     .filter(visitedNodes::add)
-                    .forEach(queue::add);
+                    .forEach(nodeQueue::add);
         }
         nodeIndices().sorted(byName).forEach(visitedNodes::add);
         return List.copyOf(visitedNodes);

@@ -1,9 +1,9 @@
 package dev.ironwright.invariants.report.machine;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.Tree;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.invariants.report.ValueTrees;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,63 +13,68 @@ import java.util.Optional;
 final class StateFields {
 
     /// The pseudo-field that holds a record's class if its type has several cases.
-    static final String KIND = "kind";
+    static final String VARIANT_FIELD_NAME = "kind";
 
     /// The pseudo-field that holds a state that is not a record.
-    private static final String VALUE = "value";
+    private static final String SCALAR_FIELD_NAME = "value";
 
     private StateFields() {}
 
-    static Map<String, Tree> of(Object state) {
-        var valuesByPath = new LinkedHashMap<String, Tree>();
+    static Map<String, ValueTree> flatten(Object state) {
+        var valuesByPath = new LinkedHashMap<String, ValueTree>();
         if (state instanceof GlobalState globalState) {
             globalState
                     .hosts()
-                    .forEach(at -> valuesByPath.put(at.id().toString(), Trees.of(at.state())));
-            globalState.shared().ifPresent(it -> valuesByPath.put("shared", Trees.of(it)));
-            valuesByPath.put("network", packets(globalState));
+                    .forEach(host ->
+                            valuesByPath.put(host.id().toString(), ValueTrees.of(host.state())));
+            globalState.shared().ifPresent(it -> valuesByPath.put("shared", ValueTrees.of(it)));
+            valuesByPath.put("network", packetsAsTree(globalState));
             globalState
                     .environment()
-                    .ifPresent(it -> valuesByPath.put("environment", Trees.of(it)));
-            globalState.ghost().ifPresent(it -> valuesByPath.put("ghost", Trees.of(it)));
+                    .ifPresent(it -> valuesByPath.put("environment", ValueTrees.of(it)));
+            globalState.ghost().ifPresent(it -> valuesByPath.put("ghost", ValueTrees.of(it)));
             return valuesByPath;
         }
-        var tree = Trees.of(state);
-        if (tree instanceof Tree.Fields(var fields, var _)) {
+        var tree = ValueTrees.of(state);
+        if (tree instanceof ValueTree.RecordFields(var fields, var _)) {
             // The fields are used even if the record has a custom `toString`.
-            fields.forEach((name, value) -> add(name, value, valuesByPath));
+            fields.forEach((name, value) -> addFlattened(name, value, valuesByPath));
         } else {
-            add("", tree, valuesByPath);
+            addFlattened("", tree, valuesByPath);
         }
         return valuesByPath;
     }
 
     /// Returns the packets of a state as text, one element per copy, in the order of the
     /// state's network.
-    private static Tree packets(GlobalState state) {
-        return new Tree.Sequence(
+    private static ValueTree packetsAsTree(GlobalState state) {
+        return new ValueTree.Sequence(
                 state.network().stream()
-                        .<Tree>map(packet ->
-                                new Tree.Text(
+                        .<ValueTree>map(packet ->
+                                new ValueTree.Text(
                                         "%s→%s %s"
                                                 .formatted(
                                                         packet.source(),
                                                         packet.destination(),
-                                                        ValueText.call(packet.message()))))
+                                                        ValueText.formatAsCall(packet.message()))))
                         .toList());
     }
 
-    private static void add(String name, Tree value, Map<String, Tree> values) {
-        var prefix = name.isEmpty() ? "" : name + ".";
+    private static void addFlattened(
+            String fieldPath, ValueTree value, Map<String, ValueTree> valuesByPath) {
+        var prefix = fieldPath.isEmpty() ? "" : fieldPath + ".";
         switch (value) {
-            case Tree.Fields(var fields, Optional<String> customText)
+            case ValueTree.RecordFields(var fields, Optional<String> customText)
                     when customText.isEmpty() && !fields.isEmpty() ->
-                    fields.forEach((each, fieldValue) -> add(prefix + each, fieldValue, values));
-            case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !tag.equals("Some") -> {
-                values.put(prefix + KIND, new Tree.Text(tag));
-                fields.forEach((each, fieldValue) -> add(prefix + each, fieldValue, values));
+                    fields.forEach((fieldName, fieldValue) ->
+                            addFlattened(prefix + fieldName, fieldValue, valuesByPath));
+            case ValueTree.Variant(var variantName, ValueTree.RecordFields(var fields, var _))
+                    when !variantName.equals("Some") -> {
+                valuesByPath.put(prefix + VARIANT_FIELD_NAME, new ValueTree.Text(variantName));
+                fields.forEach((fieldName, fieldValue) ->
+                        addFlattened(prefix + fieldName, fieldValue, valuesByPath));
             }
-            default -> values.put(name.isEmpty() ? VALUE : name, value);
+            default -> valuesByPath.put(fieldPath.isEmpty() ? SCALAR_FIELD_NAME : fieldPath, value);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.machine;
 
-import dev.ironwright.invariants.report.Tree;
+import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
 
 import java.util.HashMap;
@@ -12,51 +12,59 @@ import java.util.TreeSet;
 /// Merges the states that agree on the selected fields into the nodes of a state machine.
 final class StateProjection {
 
-    private final LocalSteps steps;
-    private final List<String> fields;
-    private final Map<Integer, NodeBuilder> byState = new HashMap<>();
-    private final Map<Map<String, Tree>, NodeBuilder> byValues = new LinkedHashMap<>();
+    private final RoleTransitionGraph transitionGraph;
+    private final List<String> fieldNames;
+    private final Map<Integer, NodeBuilder> nodesByStateId = new HashMap<>();
+    private final Map<Map<String, ValueTree>, NodeBuilder> nodesByFieldValues =
+            new LinkedHashMap<>();
 
     /// A state machine node under construction.
     static final class NodeBuilder {
 
         final int index;
-        final TreeSet<TransitionLabel> staying = new TreeSet<>();
-        boolean initial;
-        private int states;
+        final TreeSet<TransitionLabel> selfLoopLabels = new TreeSet<>();
+        boolean isInitial;
+        private int stateCount;
 
         private NodeBuilder(int index) {
             this.index = index;
         }
     }
 
-    StateProjection(LocalSteps steps, List<String> fields) {
-        this.steps = steps;
-        this.fields = fields;
+    StateProjection(RoleTransitionGraph transitionGraph, List<String> fieldNames) {
+        this.transitionGraph = transitionGraph;
+        this.fieldNames = fieldNames;
     }
 
     /// The node of a state, by its id.
-    NodeBuilder of(int state) {
-        return byState.computeIfAbsent(
-                state,
+    NodeBuilder nodeFor(int stateId) {
+        return nodesByStateId.computeIfAbsent(
+                stateId,
                 _ -> {
-                    var values = Machines.selectFields(steps.states().get(state), fields);
+                    var fieldValues =
+                            StateMachineExtractor.selectFields(
+                                    transitionGraph.fieldValuesByState().get(stateId), fieldNames);
                     var node =
-                            byValues.computeIfAbsent(values, _ -> new NodeBuilder(byValues.size()));
-                    node.states++;
+                            nodesByFieldValues.computeIfAbsent(
+                                    fieldValues, _ -> new NodeBuilder(nodesByFieldValues.size()));
+                    node.stateCount++;
                     return node;
                 });
     }
 
-    int states() {
-        return byState.size();
+    int stateCount() {
+        return nodesByStateId.size();
     }
 
-    List<Node> all() {
-        return byValues.entrySet().stream()
-                .map(each -> {
-                    var node = each.getValue();
-                    return new Node(each.getKey(), node.states, node.initial, node.staying);
+    List<Node> buildNodes() {
+        return nodesByFieldValues.entrySet().stream()
+                .map(nodeEntry -> {
+                    var node = nodeEntry.getValue();
+                    return new Node(
+                            nodeEntry.getKey(),
+                            node.stateCount,
+                            node.isInitial,
+                            node.selfLoopLabels);
                 })
                 .toList();
     }

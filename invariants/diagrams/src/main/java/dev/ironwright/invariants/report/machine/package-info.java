@@ -1,4 +1,5 @@
-/// Derives per-host state machines from the transitions that a search explored. See [Machines].
+/// Derives per-host state machines from the transitions that a search explored. See
+/// [StateMachineExtractor].
 @NullMarked
 package dev.ironwright.invariants.report.machine;
 

@@ -6,8 +6,8 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.explorer.tables.Values;
 import dev.ironwright.invariants.report.Inboxes;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Environment;
@@ -32,33 +32,33 @@ import java.util.stream.IntStream;
 final class PendingPackets {
 
     private final Instance instance;
-    private final Tables tables;
-    private final Values values;
+    private final Tables transitionTables;
+    private final StateVectorCodec stateCodec;
     private final Row[] transitionRows;
     private final Set<Packet<?>> unreadPackets = new HashSet<>();
     private @Nullable Set<Packet<?>> previousNetwork;
 
     PendingPackets(Instance instance) {
         this.instance = instance;
-        tables = new Tables(instance);
-        values = new Values(tables);
-        transitionRows = new Row[tables.rowsAtMost()];
+        transitionTables = new Tables(instance);
+        stateCodec = new StateVectorCodec(transitionTables);
+        transitionRows = new Row[transitionTables.rowsAtMost()];
     }
 
     /// Returns the pending packets of the next state of a trace. Packets of the first state count
     /// as read, since their history is unknown.
-    Set<Packet<?>> next(GlobalState state) {
-        var network = Set.copyOf(state.network());
+    Set<Packet<?>> advanceTo(GlobalState state) {
+        var packetsInFlight = Set.copyOf(state.network());
         if (previousNetwork != null) {
-            Sets.difference(network, previousNetwork).stream()
+            Sets.difference(packetsInFlight, previousNetwork).stream()
                     .filter(this::staysInInbox)
                     .forEach(unreadPackets::add);
         }
-        previousNetwork = network;
-        var deliverable = of(state);
-        unreadPackets.retainAll(network);
-        unreadPackets.removeAll(deliverable);
-        return Sets.union(deliverable, unreadPackets).immutableCopy();
+        previousNetwork = packetsInFlight;
+        var deliverablePackets = pendingPacketsIn(state);
+        unreadPackets.retainAll(packetsInFlight);
+        unreadPackets.removeAll(deliverablePackets);
+        return Sets.union(deliverablePackets, unreadPackets).immutableCopy();
     }
 
     /// Returns whether no `Receive` action handles the packet's message type. Examples are
@@ -67,12 +67,12 @@ final class PendingPackets {
         return instance.model().actions().stream()
                 .filter(action -> Receive.class.isAssignableFrom(action.record()))
                 .flatMap(action -> action.message().stream())
-                .noneMatch(type -> type.isInstance(packet.message()));
+                .noneMatch(messageType -> messageType.isInstance(packet.message()));
     }
 
     /// Returns the pending packets of a state. All packets count as pending on a
     /// non-duplicating network, and if a step of the model fails.
-    Set<Packet<?>> of(GlobalState state) {
+    Set<Packet<?>> pendingPacketsIn(GlobalState state) {
         if (instance.setup().network().consumes()) {
             return Set.copyOf(state.network());
         }
@@ -96,40 +96,42 @@ final class PendingPackets {
     }
 
     private Set<Packet<?>> deliverablePackets(GlobalState state) {
-        var stateVector = values.idsOf(state);
-        var after = new Arrival(tables.width());
-        var pending = new HashSet<Packet<?>>();
-        int rowCount = tables.rowsOf(stateVector, transitionRows);
-        for (int r = 0; r < rowCount; r++) {
-            for (int i = 0; i < transitionRows[r].moving(); i++) {
-                int transition = transitionRows[r].moving(i);
-                if (transitionRows[r].event(transition).step()
-                        instanceof Step.Taken(var host, var action, var received, var _)) {
-                    tables.apply(stateVector, transitionRows[r], transition, after);
-                    if (changesNonGhostState(after)) {
-                        pending.addAll(packetsReadBy(host, action, received, state));
+        var stateVector = stateCodec.encode(state);
+        var successor = new Arrival(transitionTables.width());
+        var pendingPackets = new HashSet<Packet<?>>();
+        int rowCount = transitionTables.rowsOf(stateVector, transitionRows);
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int i = 0; i < transitionRows[rowIndex].moving(); i++) {
+                int transitionIndex = transitionRows[rowIndex].moving(i);
+                if (transitionRows[rowIndex].event(transitionIndex).step()
+                        instanceof Step.Taken(var host, var action, var receivedPacket, var _)) {
+                    transitionTables.apply(
+                            stateVector, transitionRows[rowIndex], transitionIndex, successor);
+                    if (changesNonGhostState(successor)) {
+                        pendingPackets.addAll(packetsReadBy(host, action, receivedPacket, state));
                     }
                 }
             }
         }
-        return pending;
+        return pendingPackets;
     }
 
     /// Returns whether a step changes anything other than the ghost variables.
-    private boolean changesNonGhostState(Arrival after) {
-        return IntStream.range(0, after.changes())
-                .map(after::changed)
-                .anyMatch(slot -> slot != tables.ghostSlot());
+    private boolean changesNonGhostState(Arrival successor) {
+        return IntStream.range(0, successor.changes())
+                .map(successor::changed)
+                .anyMatch(slot -> slot != transitionTables.ghostSlot());
     }
 
     /// Returns the packets that a step reads: the one it receives, or its whole inbox.
     private List<Packet<?>> packetsReadBy(
-            HostId host, Action<?> action, Optional<Packet<?>> received, GlobalState state) {
+            HostId host, Action<?> action, Optional<Packet<?>> receivedPacket, GlobalState state) {
         return action instanceof ReadInbox<?, ?>
                 ? state.network().stream()
                         .filter(packet -> packet.destination().equals(host))
-                        .filter(packet -> Inboxes.reads(instance, action, packet.message()))
+                        .filter(packet ->
+                                Inboxes.actionReadsMessage(instance, action, packet.message()))
                         .toList()
-                : received.stream().<Packet<?>>map(packet -> packet).toList();
+                : receivedPacket.stream().<Packet<?>>map(packet -> packet).toList();
     }
 }

@@ -8,31 +8,31 @@ import java.util.List;
 /// The shapes that a model draws for one state, before layout.
 ///
 /// @param items the shapes of the hosts in order, followed by those of packets and other values
-public record StatePicture(List<Item> items) {
+public record StatePicture(List<PictureItem> items) {
 
     public StatePicture {
         items = List.copyOf(items);
     }
 
     /// A shape and the host, packet or value that it depicts.
-    public record Item(Subject subject, Shape shape) {}
+    public record PictureItem(DepictedSubject subject, Shape shape) {}
 
     /// The host, packet or other value that a shape depicts.
-    public sealed interface Subject {
+    public sealed interface DepictedSubject {
 
         /// Identifies the host that a shape depicts.
         ///
-        /// @param role the index of the host's role, which selects the colour
-        record Host(HostId id, int role) implements Subject {}
+        /// @param roleIndex the index of the host's role, which selects the colour
+        record Host(HostId id, int roleIndex) implements DepictedSubject {}
 
         /// Identifies a depicted packet by its source and destination.
-        record Packet(HostId source, HostId destination) implements Subject {}
+        record Packet(HostId source, HostId destination) implements DepictedSubject {}
 
         /// Identifies a depicted value that is neither a host nor a packet, such as the shared
         /// variables.
         ///
-        /// @param picture the name of the record that draws it
-        /// @param number its zero-based index among that record's shapes
-        record Value(String picture, int number) implements Subject {}
+        /// @param pictureName the name of the record that draws it
+        /// @param shapeIndex its zero-based index among that record's shapes
+        record OtherValue(String pictureName, int shapeIndex) implements DepictedSubject {}
     }
 }

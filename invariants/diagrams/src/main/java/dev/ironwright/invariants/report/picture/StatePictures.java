@@ -4,8 +4,8 @@ import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.steps.Watchdog;
-import dev.ironwright.invariants.report.picture.StatePicture.Item;
-import dev.ironwright.invariants.report.picture.StatePicture.Subject;
+import dev.ironwright.invariants.report.picture.StatePicture.DepictedSubject;
+import dev.ironwright.invariants.report.picture.StatePicture.PictureItem;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Colour;
 import dev.ironwright.protocols.Environment;
@@ -41,14 +41,14 @@ import java.util.stream.Stream;
 /// instead.
 public final class StatePictures {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DRAWING_TIMEOUT = Duration.ofSeconds(10);
 
     /// The shape of a host without a picture, of which only the name is shown.
     private static final Shape EMPTY_SHAPE = Shape.of(Shape.Form.TEXT, "", List.of());
 
     private final Instance instance;
     private final PendingPackets pendingPackets;
-    private final List<String> roles;
+    private final List<String> roleNames;
 
     /// The pending packets of the state that is being drawn.
     private Set<Packet<?>> packetsToDraw = Set.of();
@@ -60,85 +60,92 @@ public final class StatePictures {
     private StatePictures(Instance instance) {
         this.instance = instance;
         pendingPackets = new PendingPackets(instance);
-        roles = instance.hosts().stream().map(HostId::role).distinct().toList();
+        roleNames = instance.hosts().stream().map(HostId::role).distinct().toList();
         drawsPackets = instance.model().pictures().stream().anyMatch(StatePictures::drawsPacket);
     }
 
     /// Returns whether the model defines any picture.
-    public static boolean isDrawn(Instance instance) {
+    public static boolean hasPictures(Instance instance) {
         return !instance.model().pictures().isEmpty();
     }
 
     /// Returns the picture of each state. If drawing takes more than ten seconds, every
     /// picture is an error message.
-    public static List<StatePicture> of(Instance instance, List<GlobalState> states) {
-        return of(instance, states, TIMEOUT);
+    public static List<StatePicture> drawStates(Instance instance, List<GlobalState> states) {
+        return drawStates(instance, states, DRAWING_TIMEOUT);
     }
 
-    static List<StatePicture> of(Instance instance, List<GlobalState> states, Duration timeout) {
+    static List<StatePicture> drawStates(
+            Instance instance, List<GlobalState> states, Duration timeout) {
         var pictures = new StatePictures(instance);
         return drawOrElse(
                 timeout,
-                () -> states.stream().map(pictures::picture).toList(),
-                error ->
+                () -> states.stream().map(pictures::drawState).toList(),
+                errorShape ->
                         Collections.nCopies(
                                 states.size(),
                                 new StatePicture(
-                                        List.of(new Item(new Subject.Value("", 0), error)))));
+                                        List.of(
+                                                new PictureItem(
+                                                        new DepictedSubject.OtherValue("", 0),
+                                                        errorShape)))));
     }
 
     /// The shapes of one state, by what they depict.
-    public record Parts(
-            Map<HostId, Shape> hosts, List<Shape> values, Map<Packet<?>, Shape> packets) {}
+    public record StateShapes(
+            Map<HostId, Shape> hostShapes,
+            List<Shape> valueShapes,
+            Map<Packet<?>, Shape> packetShapes) {}
 
     /// Draws a state and some of its packets. Hosts and packets without a picture are omitted.
-    public static Parts withPackets(Instance instance, GlobalState state, List<Packet<?>> packets) {
-        return isDrawn(instance)
+    public static StateShapes drawWithPackets(
+            Instance instance, GlobalState state, List<Packet<?>> packets) {
+        return hasPictures(instance)
                 ? drawOrElse(
-                        TIMEOUT,
-                        () -> new StatePictures(instance).parts(state, packets),
-                        error -> new Parts(Map.of(), List.of(error), Map.of()))
-                : new Parts(Map.of(), List.of(), Map.of());
+                        DRAWING_TIMEOUT,
+                        () -> new StatePictures(instance).drawShapes(state, packets),
+                        errorShape -> new StateShapes(Map.of(), List.of(errorShape), Map.of()))
+                : new StateShapes(Map.of(), List.of(), Map.of());
     }
 
-    private Parts parts(GlobalState state, List<Packet<?>> packets) {
-        var hosts = new HashMap<HostId, Shape>();
-        var values = new ArrayList<Shape>();
+    private StateShapes drawShapes(GlobalState state, List<Packet<?>> packets) {
+        var hostShapes = new HashMap<HostId, Shape>();
+        var valueShapes = new ArrayList<Shape>();
         for (var item :
                 mergeHostShapes(
                         instance.model().pictures().stream()
-                                .flatMap(type -> items(type, state).stream())
+                                .flatMap(pictureType -> drawItems(pictureType, state).stream())
                                 .toList())) {
-            if (item.subject() instanceof Subject.Host(var id, var _)) {
-                hosts.put(id, item.shape());
+            if (item.subject() instanceof DepictedSubject.Host(var hostId, var _)) {
+                hostShapes.put(hostId, item.shape());
             } else {
-                values.add(item.shape());
+                valueShapes.add(item.shape());
             }
         }
-        var labels = new HashMap<Packet<?>, Shape>();
+        var packetShapes = new HashMap<Packet<?>, Shape>();
         for (var packet : packets) {
             packetsToDraw = Set.of(packet);
             instance.model().pictures().stream()
                     .filter(StatePictures::drawsPacket)
-                    .flatMap(type -> items(type, state).stream())
+                    .flatMap(pictureType -> drawItems(pictureType, state).stream())
                     .filter(item -> item.shape().form() != Shape.Form.NOTHING)
-                    .forEach(item -> labels.putIfAbsent(packet, item.shape()));
+                    .forEach(item -> packetShapes.putIfAbsent(packet, item.shape()));
         }
-        values.removeIf(shape -> shape.form() == Shape.Form.NOTHING);
-        return new Parts(hosts, values, labels);
+        valueShapes.removeIf(shape -> shape.form() == Shape.Form.NOTHING);
+        return new StateShapes(hostShapes, valueShapes, packetShapes);
     }
 
-    private static boolean drawsPacket(PictureType type) {
-        return !type.components().isEmpty()
-                && type.components().getFirst() instanceof Component.Packets;
+    private static boolean drawsPacket(PictureType pictureType) {
+        return !pictureType.components().isEmpty()
+                && pictureType.components().getFirst() instanceof Component.Packets;
     }
 
-    /// Runs `drawing` on a separate thread and returns its result. If it times out, returns
+    /// Runs `drawingTask` on a separate thread and returns its result. If it times out, returns
     /// the result of applying `onTimeout` to a shape that shows an error message.
     private static <T> T drawOrElse(
-            Duration timeout, Callable<T> drawing, Function<Shape, T> onTimeout) {
+            Duration timeout, Callable<T> drawingTask, Function<Shape, T> onTimeout) {
         try {
-            return Watchdog.callWithTimeout("pictures", timeout, drawing)
+            return Watchdog.callWithTimeout("pictures", timeout, drawingTask)
                     .orElseGet(() -> onTimeout.apply(timeoutBox(timeout)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -154,34 +161,37 @@ public final class StatePictures {
                         .formatted(timeout.toSeconds()));
     }
 
-    private StatePicture picture(GlobalState state) {
-        var items = new ArrayList<Item>();
+    private StatePicture drawState(GlobalState state) {
+        var items = new ArrayList<PictureItem>();
         if (instance.model().pictures().stream()
-                .flatMap(type -> type.components().stream())
+                .flatMap(pictureType -> pictureType.components().stream())
                 .anyMatch(Component.Packets.class::isInstance)) {
-            packetsToDraw = pendingPackets.next(state);
+            packetsToDraw = pendingPackets.advanceTo(state);
         }
         if (drawsPackets) {
-            instance.hosts().forEach(host -> items.add(new Item(subject(host), EMPTY_SHAPE)));
+            instance.hosts()
+                    .forEach(host -> items.add(new PictureItem(subjectOf(host), EMPTY_SHAPE)));
         }
-        instance.model().pictures().forEach(type -> items.addAll(items(type, state)));
+        instance.model()
+                .pictures()
+                .forEach(pictureType -> items.addAll(drawItems(pictureType, state)));
         items.sort(Comparator.comparingInt(this::drawingOrder));
         return new StatePicture(mergeHostShapes(items));
     }
 
-    private int drawingOrder(Item item) {
-        return item.subject() instanceof Subject.Host(var id, var _)
-                ? instance.indexOf(id)
+    private int drawingOrder(PictureItem item) {
+        return item.subject() instanceof DepictedSubject.Host(var hostId, var _)
+                ? instance.indexOf(hostId)
                 : instance.hosts().size();
     }
 
     /// Merges all shapes that depict the same host into one vertical stack.
-    private List<Item> mergeHostShapes(List<Item> items) {
-        var hosts = new LinkedHashMap<Subject, Item>();
-        var nonHostItems = new ArrayList<Item>();
+    private List<PictureItem> mergeHostShapes(List<PictureItem> items) {
+        var itemsByHost = new LinkedHashMap<DepictedSubject, PictureItem>();
+        var nonHostItems = new ArrayList<PictureItem>();
         for (var item : items) {
-            if (item.subject() instanceof Subject.Host) {
-                hosts.merge(item.subject(), item, StatePictures::stack);
+            if (item.subject() instanceof DepictedSubject.Host) {
+                itemsByHost.merge(item.subject(), item, StatePictures::stackVertically);
             } else {
                 nonHostItems.add(item);
             }
@@ -189,87 +199,107 @@ public final class StatePictures {
         // A duplicating network holds each packet once, so equal shapes are merged.
         boolean countsCopies = instance.setup().network().consumes();
         return Stream.concat(
-                        hosts.values().stream(),
+                        itemsByHost.values().stream(),
                         countsCopies ? nonHostItems.stream() : nonHostItems.stream().distinct())
                 .toList();
     }
 
-    private static Item stack(Item one, Item other) {
-        if (one.shape().equals(EMPTY_SHAPE) || one.shape().form() == Shape.Form.NOTHING) {
-            return other;
+    private static PictureItem stackVertically(PictureItem upperItem, PictureItem lowerItem) {
+        if (upperItem.shape().equals(EMPTY_SHAPE)
+                || upperItem.shape().form() == Shape.Form.NOTHING) {
+            return lowerItem;
         }
-        if (other.shape().form() == Shape.Form.NOTHING) {
-            return one;
+        if (lowerItem.shape().form() == Shape.Form.NOTHING) {
+            return upperItem;
         }
         var stackedShape =
                 new Shape(
                         Shape.Form.COLUMN,
                         "",
-                        List.of(one.shape(), other.shape()),
+                        List.of(upperItem.shape(), lowerItem.shape()),
                         Optional.empty(),
                         false,
-                        one.shape().place().or(() -> other.shape().place()));
-        return new Item(one.subject(), stackedShape);
+                        upperItem.shape().place().or(() -> lowerItem.shape().place()));
+        return new PictureItem(upperItem.subject(), stackedShape);
     }
 
-    private List<Item> items(PictureType type, GlobalState state) {
-        var items = new ArrayList<Item>();
+    private List<PictureItem> drawItems(PictureType pictureType, GlobalState state) {
+        var items = new ArrayList<PictureItem>();
         try {
-            var values = type.components().stream().map(c -> values(type, c, state)).toList();
-            for (var arguments : Lists.cartesianProduct(values)) {
-                items.add(new Item(subject(type, arguments, items.size()), shape(type, arguments)));
+            var valuesByComponent =
+                    pictureType.components().stream()
+                            .map(component -> componentValues(pictureType, component, state))
+                            .toList();
+            for (var arguments : Lists.cartesianProduct(valuesByComponent)) {
+                items.add(
+                        new PictureItem(
+                                subjectOf(pictureType, arguments, items.size()),
+                                drawShape(pictureType, arguments)));
             }
         } catch (RuntimeException e) {
-            var subject = new Subject.Value(type.name(), 0);
-            return List.of(new Item(subject, errorBox(type.name() + ": " + e.getMessage())));
+            var subject = new DepictedSubject.OtherValue(pictureType.name(), 0);
+            return List.of(
+                    new PictureItem(subject, errorBox(pictureType.name() + ": " + e.getMessage())));
         }
         return items;
     }
 
-    private Subject subject(PictureType type, List<Object> arguments, int number) {
+    private DepictedSubject subjectOf(
+            PictureType pictureType, List<Object> arguments, int shapeIndex) {
         return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
-            case At<?>(var id, var _) -> subject(id);
-            case Packet<?> packet -> new Subject.Packet(packet.source(), packet.destination());
-            default -> new Subject.Value(type.name(), number);
+            case At<?>(var hostId, var _) -> subjectOf(hostId);
+            case Packet<?> packet ->
+                    new DepictedSubject.Packet(packet.source(), packet.destination());
+            default -> new DepictedSubject.OtherValue(pictureType.name(), shapeIndex);
         };
     }
 
-    private Subject subject(HostId host) {
-        return new Subject.Host(host, roles.indexOf(host.role()));
+    private DepictedSubject subjectOf(HostId host) {
+        return new DepictedSubject.Host(host, roleNames.indexOf(host.role()));
     }
 
-    private static Shape shape(PictureType type, List<Object> arguments) {
+    private static Shape drawShape(PictureType pictureType, List<Object> arguments) {
         try {
-            Picture picture = Records.construct(type.record(), arguments.toArray());
+            Picture picture = Records.construct(pictureType.record(), arguments.toArray());
             var shape = picture.shape();
             return shape == null
-                    ? errorBox(type.name() + " returned null from shape(). Return a Shape.")
+                    ? errorBox(pictureType.name() + " returned null from shape(). Return a Shape.")
                     : shape;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             return errorBox(
                     "%s threw %s: %s"
-                            .formatted(type.name(), e.getClass().getSimpleName(), e.getMessage()));
+                            .formatted(
+                                    pictureType.name(),
+                                    e.getClass().getSimpleName(),
+                                    e.getMessage()));
         }
     }
 
     private static Shape errorBox(String message) {
-        var lines = message.replaceAll("(.{1,40})(\\s+|$)", "$1\n").strip();
-        return Shape.of(Shape.Form.BOX, lines, List.of()).colour(Colour.RED);
+        var wrappedMessage = message.replaceAll("(.{1,40})(\\s+|$)", "$1\n").strip();
+        return Shape.of(Shape.Form.BOX, wrappedMessage, List.of()).colour(Colour.RED);
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private List<Object> values(PictureType type, Component component, GlobalState state) {
+    private List<Object> componentValues(
+            PictureType pictureType, Component component, GlobalState state) {
         return switch (component) {
-            case Component.Hosts(var role) -> (List) hosts(role, state);
-            case Component.AllHosts(var role) -> List.of(new Hosts(hosts(role, state)));
-            case Component.Packets(var message) -> (List) pendingPacketsOfType(message, state);
-            case Component.AllCopies(var message) ->
-                    List.of(new PacketCopies(packets(message, state)));
-            case Component.AllPackets(var message) ->
-                    List.of(new Packets(packets(message, state).stream().distinct().toList()));
-            case Component.Inboxes(var message) ->
+            case Component.Hosts(var stateClass) -> (List) hostsOfRole(stateClass, state);
+            case Component.AllHosts(var stateClass) ->
+                    List.of(new Hosts(hostsOfRole(stateClass, state)));
+            case Component.Packets(var messageType) ->
+                    (List) pendingPacketsOfType(messageType, state);
+            case Component.AllCopies(var messageType) ->
+                    List.of(new PacketCopies(packetsOfType(messageType, state)));
+            case Component.AllPackets(var messageType) ->
+                    List.of(
+                            new Packets(
+                                    packetsOfType(messageType, state).stream()
+                                            .distinct()
+                                            .toList()));
+            case Component.Inboxes(var messageType) ->
                     instance.hosts().stream()
-                            .<Object>map(host -> inbox(host, message, state))
+                            .<Object>map(host -> inboxOf(host, messageType, state))
                             .toList();
             case Component.SharedVariables _ -> state.shared().stream().toList();
             case Component.GhostVariables _ -> state.ghost().stream().toList();
@@ -281,31 +311,31 @@ public final class StatePictures {
                                                     instance.setup().faults(), instance.hosts())));
             case Component.TheBounds _ -> List.of(instance.bounds());
             case Component.Values(var parameter) ->
-                    (List) instance.domains().of(type.record(), parameter);
+                    (List) instance.domains().of(pictureType.record(), parameter);
             case Component.Changes _, Component.Abstraction _ ->
                     throw new IllegalStateException(
                             "a picture cannot have a Change or abstract-state component");
         };
     }
 
-    private static List<At<?>> hosts(Class<?> role, GlobalState state) {
-        return state.hosts().stream().filter(at -> role.isInstance(at.state())).toList();
+    private static List<At<?>> hostsOfRole(Class<?> stateClass, GlobalState state) {
+        return state.hosts().stream().filter(host -> stateClass.isInstance(host.state())).toList();
     }
 
-    private List<Packet<?>> pendingPacketsOfType(Class<?> message, GlobalState state) {
+    private List<Packet<?>> pendingPacketsOfType(Class<?> messageType, GlobalState state) {
 
-        return packets(message, state).stream().filter(packetsToDraw::contains).toList();
+        return packetsOfType(messageType, state).stream().filter(packetsToDraw::contains).toList();
     }
 
-    private static List<Packet<?>> packets(Class<?> message, GlobalState state) {
-        return state.network().stream().filter(it -> message.isInstance(it.message())).toList();
+    private static List<Packet<?>> packetsOfType(Class<?> messageType, GlobalState state) {
+        return state.network().stream().filter(it -> messageType.isInstance(it.message())).toList();
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Inbox<?> inbox(HostId host, Class<?> message, GlobalState state) {
+    private static Inbox<?> inboxOf(HostId host, Class<?> messageType, GlobalState state) {
         return new Inbox(
                 host,
-                packets(message, state).stream()
+                packetsOfType(messageType, state).stream()
                         .filter(packet -> packet.destination().equals(host))
                         .toList());
     }

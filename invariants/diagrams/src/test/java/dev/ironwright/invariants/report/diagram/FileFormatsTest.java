@@ -78,14 +78,15 @@ class FileFormatsTest {
         }
     }
 
-    private static Execution execution() {
+    private static ExportableTrace execution() {
         var instance = Model.of(Telling.class).within(Map.of(), Optional.empty());
         var trace =
                 Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT)
                         .verdict()
                         .counterexample()
                         .orElseThrow();
-        return Execution.of("a & b", List.of(MARKUP_TEXT), trace, instance, OptionalInt.empty());
+        return ExportableTrace.of(
+                "a & b", List.of(MARKUP_TEXT), trace, instance, OptionalInt.empty());
     }
 
     private static String text(String ending) {
@@ -93,11 +94,11 @@ class FileFormatsTest {
     }
 
     private static byte[] bytes(String ending) {
-        return format("x." + ending).orElseThrow().bytes(execution());
+        return format("x." + ending).orElseThrow().exportSingleFile(execution());
     }
 
-    private static Optional<FileFormat<Execution>> format(String name) {
-        return FileFormats.EXECUTION.of(Path.of(name));
+    private static Optional<FileFormat<ExportableTrace>> format(String name) {
+        return FileFormats.TRACE_FORMATS.findForFile(Path.of(name));
     }
 
     private static Document xml(String text) throws Exception {
@@ -126,7 +127,7 @@ class FileFormatsTest {
     @Test
     void htmlShowsNotesAsEscapedParagraphs() {
         var annotated = execution().withNotes(List.of(new TraceNote(1, "<i>{{steps}}\n\nMore")));
-        var page = new String(format("x.html").orElseThrow().bytes(annotated), UTF_8);
+        var page = new String(format("x.html").orElseThrow().exportSingleFile(annotated), UTF_8);
         assertTrue(
                 page.contains(
                         "<p data-state=\"1\">&lt;i&gt;{{steps}}</p>\n"
@@ -137,7 +138,7 @@ class FileFormatsTest {
     void pngHasTwiceTheWidthOfTheDrawing() throws Exception {
         var bytes = bytes("png");
         var picture = ImageIO.read(new ByteArrayInputStream(bytes));
-        var drawing = SequenceDrawing.whole(execution().layout());
+        var drawing = SequenceDrawing.ofWholeDiagram(execution().layout());
         assertEquals(Math.ceil(2 * drawing.width()), picture.getWidth());
     }
 
@@ -181,8 +182,8 @@ class FileFormatsTest {
         "a\\tb, a<U+005C><plain>t</plain>b, a#92;tb"
     })
     void mermaidAndPlantUmlDirectivesAreEscaped(String text, String plantUml, String mermaid) {
-        assertEquals(plantUml, DiagramText.plantUml(text));
-        assertEquals(mermaid, DiagramText.mermaid(text));
+        assertEquals(plantUml, SequenceSourceExporter.escapePlantUml(text));
+        assertEquals(mermaid, SequenceSourceExporter.escapeMermaid(text));
     }
 
     @ParameterizedTest
@@ -196,13 +197,13 @@ class FileFormatsTest {
         "x.puml, PlantUML"
     })
     void fileExtensionSelectsTheFormat(String name, String title) {
-        assertEquals(Optional.of(title), format(name).map(FileFormat::title));
+        assertEquals(Optional.of(title), format(name).map(FileFormat::displayName));
     }
 
     @Test
     void checksumDistinguishesUneditedFromEditedExport() {
-        assertTrue(FileChecksum.isWhole(text("html")));
-        assertFalse(FileChecksum.isWhole(text("svg").replace("Hear", "hear")));
+        assertTrue(FileChecksum.hasValidChecksum(text("html")));
+        assertFalse(FileChecksum.hasValidChecksum(text("svg").replace("Hear", "hear")));
         assertEquals(Optional.empty(), format("bug.itf.json"));
     }
 }

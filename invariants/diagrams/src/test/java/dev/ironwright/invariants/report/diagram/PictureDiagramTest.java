@@ -105,7 +105,8 @@ class PictureDiagramTest {
     }
 
     private static PictureDiagram diagram(Instance instance, GlobalState state) {
-        return PictureDiagram.of(StatePictures.of(instance, List.of(state))).getFirst();
+        return PictureDiagram.layOutAll(StatePictures.drawStates(instance, List.of(state)))
+                .getFirst();
     }
 
     /// A pen that records each text with its bounds.
@@ -113,36 +114,37 @@ class PictureDiagramTest {
         private final Map<Rectangle2D, String> texts = new java.util.HashMap<>();
 
         @Override
-        public void line(Point2D from, Point2D to, double width, boolean dashed, Color colour) {}
+        public void drawLine(
+                Point2D from, Point2D to, double width, boolean dashed, Color colour) {}
 
         @Override
-        public void path(List<Point2D> points, double width, Color colour) {}
+        public void drawPolyline(List<Point2D> points, double width, Color colour) {}
 
         @Override
-        public void shape(List<Point2D> corners, Color fill) {}
+        public void fillPolygon(List<Point2D> corners, Color fill) {}
 
         @Override
-        public void box(Bounds at, Color fill, Color border) {}
+        public void drawRoundedBox(Bounds at, Color fill, Color border) {}
 
         @Override
-        public void oval(Bounds at, Color fill, Color border) {}
+        public void drawOval(Bounds at, Color fill, Color border) {}
 
         @Override
-        public void text(String text, Point2D at, Type type, String whole) {
-            double width = TextWidth.of(text, type.size());
+        public void drawText(String text, Point2D at, TextStyle type, String whole) {
+            double width = TextWidth.inPixels(text, type.fontSize());
             texts.put(
                     new Rectangle2D.Double(
-                            at.getX() - type.anchor() * width,
-                            at.getY() - type.size() / 2,
+                            at.getX() - type.horizontalAnchor() * width,
+                            at.getY() - type.fontSize() / 2,
                             width,
-                            type.size()),
+                            type.fontSize()),
                     text);
         }
     }
 
     private static RecordingPen render(PictureDiagram diagram) {
         var pen = new RecordingPen();
-        new PictureDrawing(diagram, PictureColours.DARK).on(pen);
+        new PictureDrawing(diagram, PictureColours.DARK).draw(pen);
         return pen;
     }
 
@@ -181,7 +183,7 @@ class PictureDiagramTest {
     void markupInLabelsIsEscapedInSvg() {
         var instance = instance(2, "row");
         var drawing = new PictureDrawing(diagram(instance, state(instance)), PictureColours.LIGHT);
-        var svg = SvgPen.svg(drawing);
+        var svg = SvgPen.renderSvg(drawing);
         assertTrue(svg.contains("&lt;b&gt;&amp;amp;&lt;/b&gt;"));
         assertFalse(svg.contains("<b>"));
     }
@@ -198,11 +200,11 @@ class PictureDiagramTest {
     void hostsKeepTheirPositionsAcrossStates() {
         var instance = instance(3, "ring");
         var both =
-                PictureDiagram.of(
-                        StatePictures.of(
+                PictureDiagram.layOutAll(
+                        StatePictures.drawStates(
                                 instance,
                                 List.of(state(instance), state(instance, "a long greeting"))));
-        assertEquals(both.getFirst().names(), both.getLast().names());
+        assertEquals(both.getFirst().hostLabels(), both.getLast().hostLabels());
         assertEquals(both.getFirst().width(), both.getLast().width());
     }
 }

@@ -3,10 +3,10 @@ package dev.ironwright.invariants.report.diagram;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
-import dev.ironwright.invariants.report.diagram.Sequence.Fate;
-import dev.ironwright.invariants.report.diagram.Sequence.Lane;
-import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
 
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -29,19 +29,20 @@ class SequenceExportTest {
 
     /// Returns a diagram in which two hosts alternately send a message. The last message
     /// stays in flight.
-    private static Sequence pingPong(int steps, String message) {
-        var rows = new ArrayList<>(List.of(new Row(0, -1, "Initial state")));
+    private static SequenceDiagram pingPong(int steps, String message) {
+        var rows = new ArrayList<>(List.of(new DiagramRow(0, -1, "Initial state")));
         var arrows = new ArrayList<Arrow>();
         for (int i = 1; i <= steps; i++) {
-            rows.add(new Row(i, i % 2, "Hit(" + i + ")"));
-            var fate = i < steps ? Fate.RECEIVED : Fate.PENDING;
+            rows.add(new DiagramRow(i, i % 2, "Hit(" + i + ")"));
+            var fate = i < steps ? PacketOutcome.RECEIVED : PacketOutcome.PENDING;
             arrows.add(new Arrow(message, i % 2, i, 1 - i % 2, i + 1, fate));
         }
-        return new Sequence(LANES, rows, arrows);
+        return new SequenceDiagram(LANES, rows, arrows);
     }
 
-    private static List<Drawing> pages(Sequence sequence, double height) {
-        return SequenceDrawing.pages(SequenceLayout.natural(VisibleSequence.of(sequence)), height);
+    private static List<Drawing> pages(SequenceDiagram sequence, double height) {
+        return SequenceDrawing.splitIntoPages(
+                SequenceLayout.atNaturalWidth(VisibleSequence.of(sequence)), height);
     }
 
     private static List<Integer> hits(String text) {
@@ -56,9 +57,9 @@ class SequenceExportTest {
     @Tag("integration")
     @Test
     void pdfHasEveryStepOnceAndTheHostsOnEveryPage() throws IOException {
-        var export = PdfFile.of(pages(pingPong(60, "Ball"), PdfFile.pageHeight(400)));
+        var export = PdfExporter.export(pages(pingPong(60, "Ball"), PdfExporter.pageHeight(400)));
         assertEquals(List.of(), export.warnings());
-        try (var document = Loader.loadPDF(export.contents().getFirst())) {
+        try (var document = Loader.loadPDF(export.fileContents().getFirst())) {
             assertTrue(document.getNumberOfPages() > 2);
             var stripper = new PDFTextStripper();
             assertEquals(upTo(60), hits(stripper.getText(document)));
@@ -72,36 +73,36 @@ class SequenceExportTest {
 
     @Test
     void multiPagePngExportWritesOneNumberedFilePerPage() {
-        var export = PngFile.of(pages(pingPong(12, "Ball"), 400));
+        var export = PngExporter.export(pages(pingPong(12, "Ball"), 400));
         var file = Path.of("v1.2.png");
         assertEquals(
                 List.of(file, Path.of("v1.2-2.png"), Path.of("v1.2-3.png")),
-                List.copyOf(export.files(file).keySet()));
-        assertEquals("3 files, v1.2.png to v1.2-3.png", export.destination(file));
+                List.copyOf(export.contentsByFile(file).keySet()));
+        assertEquals("3 files, v1.2.png to v1.2-3.png", export.describeDestination(file));
     }
 
     @Test
     void textDiagramIsSplitWhenItExceedsRendererSizeLimit() {
         var content = VisibleSequence.of(pingPong(3000, "Ball"));
-        var files = DiagramText.mermaid(content);
+        var files = SequenceSourceExporter.toMermaid(content);
         assertEquals(upTo(3000), hits(String.join("", files)));
         for (var file : files) {
             assertTrue(file.length() < 50_000 && file.startsWith("sequenceDiagram\nparticipant"));
         }
-        var plantUml = DiagramText.plantUml(content);
+        var plantUml = SequenceSourceExporter.toPlantUml(content);
         assertEquals(upTo(3000), hits(plantUml));
         assertTrue(plantUml.lines().filter("newpage"::equals).count() > 60);
     }
 
     @Test
     void everyFormatShowsPendingPacketsAndLoops() {
-        var sequence = pingPong(3, "Ball").looping(OptionalInt.of(1));
+        var sequence = pingPong(3, "Ball").withLoopTo(OptionalInt.of(1));
         var content = VisibleSequence.of(sequence);
         for (var text :
                 List.of(
-                        SvgPen.svg(pages(sequence, 1000).getFirst()),
-                        DiagramText.mermaid(content).getFirst(),
-                        DiagramText.plantUml(content))) {
+                        SvgPen.renderSvg(pages(sequence, 1000).getFirst()),
+                        SequenceSourceExporter.toMermaid(content).getFirst(),
+                        SequenceSourceExporter.toPlantUml(content))) {
             assertTrue(text.contains("Ball · in flight"), text);
             assertTrue(text.contains("steps 3 to 4 repeat forever"), text);
         }
@@ -109,9 +110,9 @@ class SequenceExportTest {
 
     @Test
     void longMessageArrowIsLabelledWithItsSendAndReceiveSteps() {
-        var late = new Arrow("Late", 1, 1, 0, 40, Fate.RECEIVED);
-        var sequence = new Sequence(LANES, pingPong(40, "Ball").rows(), List.of(late));
-        var svg = SvgPen.svg(pages(sequence, 1e6).getFirst());
+        var late = new Arrow("Late", 1, 1, 0, 40, PacketOutcome.RECEIVED);
+        var sequence = new SequenceDiagram(LANES, pingPong(40, "Ball").rows(), List.of(late));
+        var svg = SvgPen.renderSvg(pages(sequence, 1e6).getFirst());
         assertTrue(svg.contains("Late · received in step 41"), svg);
         assertTrue(svg.contains("Late · sent in step 2<"), svg);
     }
@@ -122,30 +123,30 @@ class SequenceExportTest {
                 Stream.of("resourceManager0", "a", "b", "c", "specification")
                         .map(name -> new Lane(name, 0))
                         .toList();
-        var sequence = new Sequence(lanes, pingPong(1, "Ball").rows(), List.of());
-        var layout = SequenceLayout.fitting(VisibleSequence.of(sequence), 660);
-        assertEquals(-1, SvgPen.svg(SequenceDrawing.header(layout)).indexOf('…'));
+        var sequence = new SequenceDiagram(lanes, pingPong(1, "Ball").rows(), List.of());
+        var layout = SequenceLayout.fittedToWidth(VisibleSequence.of(sequence), 660);
+        assertEquals(-1, SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)).indexOf('…'));
     }
 
     @Test
     void missingGlyphsAreReported() {
         // No font has an unassigned code point, and the bundled font has no Hebrew.
         var pages = pages(pingPong(1, "é" + Character.toString(0x378) + "א"), 1000);
-        var warnings = String.join("\n", PdfFile.of(pages).warnings());
+        var warnings = String.join("\n", PdfExporter.export(pages).warnings());
         assertTrue(warnings.contains("No installed font has"), warnings);
         assertTrue(warnings.contains("(U+0378)") && warnings.contains("(U+05D0)"), warnings);
         assertEquals(-1, warnings.indexOf('é'));
-        assertTrue(PngFile.of(pages).warnings().getFirst().contains("(U+0378)"));
+        assertTrue(PngExporter.export(pages).warnings().getFirst().contains("(U+0378)"));
     }
 
     @Test
     void labelWrappingDoesNotSplitArgumentsOrSurrogatePairs() {
         assertEquals(
                 List.of("Promise(", "ballot=2,", "vote=None)"),
-                WrappedText.of("Promise(ballot=2, vote=None)", 11, 72, 8).lines());
+                WrappedText.wrap("Promise(ballot=2, vote=None)", 11, 72, 8).lines());
         assertEquals(
                 List.of("MaybeEnter", "NewView"),
-                WrappedText.of("MaybeEnterNewView", 11, 80, 8).lines());
-        assertEquals(List.of("😀😀", "😀…"), WrappedText.of("😀".repeat(9), 11, 25, 2).lines());
+                WrappedText.wrap("MaybeEnterNewView", 11, 80, 8).lines());
+        assertEquals(List.of("😀😀", "😀…"), WrappedText.wrap("😀".repeat(9), 11, 25, 2).lines());
     }
 }

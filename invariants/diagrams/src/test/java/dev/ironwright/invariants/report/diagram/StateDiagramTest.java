@@ -3,7 +3,7 @@ package dev.ironwright.invariants.report.diagram;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.ironwright.invariants.report.Tree;
+import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Edge;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
@@ -30,15 +30,15 @@ class StateDiagramTest {
     void nodesLabelsAndEdgesDoNotOverlap(int nodes, int edges) {
         var machine = machine(nodes, edges);
         var diagram = StateDiagram.of(machine);
-        assertEquals(machine.edges().size(), diagram.lines().size());
+        assertEquals(machine.edges().size(), diagram.edgeLines().size());
         var obstacles = new ArrayList<Rectangle2D>();
-        diagram.boxes().forEach(box -> obstacles.add(interior(box.at())));
-        diagram.lines().forEach(line -> obstacles.add(interior(line.labelAt())));
+        diagram.nodeBoxes().forEach(box -> obstacles.add(interior(box.bounds())));
+        diagram.edgeLines().forEach(line -> obstacles.add(interior(line.labelBounds())));
         for (int i = 0; i < obstacles.size(); i++) {
             for (int j = 0; j < i; j++) {
                 assertFalse(obstacles.get(i).intersects(obstacles.get(j)), i + " on " + j);
             }
-            for (var line : diagram.lines()) {
+            for (var line : diagram.edgeLines()) {
                 var points = line.points();
                 for (int p = 1; p < points.size(); p++) {
                     var part = new Line2D.Double(points.get(p - 1), points.get(p));
@@ -59,7 +59,9 @@ class StateDiagramTest {
         var all = new ArrayList<Node>();
         for (int i = 0; i < nodes; i++) {
             var staying = new TreeSet<>(labels(random, i % 3));
-            all.add(new Node(Map.of("place", new Tree.Text("PLACE_" + i)), 1, i == 0, staying));
+            all.add(
+                    new Node(
+                            Map.of("place", new ValueTree.Text("PLACE_" + i)), 1, i == 0, staying));
         }
         var between = new TreeMap<Integer, Edge>();
         for (int i = 0; i < edges; i++) {

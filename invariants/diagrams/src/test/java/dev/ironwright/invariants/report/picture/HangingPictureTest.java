@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Picture;
@@ -55,7 +55,10 @@ class HangingPictureTest {
         var instance = Model.of(Hanging.class).within(new Bounds());
 
         var pictures =
-                StatePictures.of(instance, new Stepper(instance).initial(), Duration.ofMillis(50));
+                StatePictures.drawStates(
+                        instance,
+                        new SuccessorGenerator(instance).initialStates(),
+                        Duration.ofMillis(50));
 
         assertEquals(1, pictures.size());
         assertTrue(pictures.toString().contains("Drawing timed out"), pictures::toString);

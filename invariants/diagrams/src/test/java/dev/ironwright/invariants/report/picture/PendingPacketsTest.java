@@ -61,7 +61,7 @@ class PendingPacketsTest {
     }
 
     private static Set<Packet<?>> pending(Board.Host host, boolean down, Packet<?>... network) {
-        return new PendingPackets(INSTANCE).next(state(host, down, network));
+        return new PendingPackets(INSTANCE).advanceTo(state(host, down, network));
     }
 
     private static GlobalState state(Board.Host host, boolean down, Packet<?>... network) {
@@ -109,11 +109,13 @@ class PendingPacketsTest {
         var stale = packet(1, new Board.News(0));
         var waiting = new Board.Host(0, false);
         var pending = new PendingPackets(INSTANCE);
-        assertEquals(Set.of(), pending.next(state(waiting, false)));
-        assertEquals(Set.of(one), pending.next(state(waiting, false, one, stale)));
-        assertEquals(Set.of(one, other), pending.next(state(waiting, false, one, stale, other)));
+        assertEquals(Set.of(), pending.advanceTo(state(waiting, false)));
+        assertEquals(Set.of(one), pending.advanceTo(state(waiting, false, one, stale)));
         assertEquals(
-                Set.of(), pending.next(state(new Board.Host(0, true), false, one, stale, other)));
+                Set.of(one, other), pending.advanceTo(state(waiting, false, one, stale, other)));
+        assertEquals(
+                Set.of(),
+                pending.advanceTo(state(new Board.Host(0, true), false, one, stale, other)));
     }
 
     @Test

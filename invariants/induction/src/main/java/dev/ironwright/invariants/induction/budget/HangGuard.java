@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 /// on unreachable states, where they may loop forever.
 public final class HangGuard {
 
-    private static final ScopedValue<Watchdog> WATCHDOG = ScopedValue.newInstance();
-    private static final ScopedValue<TimeBudget> BUDGET = ScopedValue.newInstance();
+    private static final ScopedValue<Watchdog> CURRENT_WATCHDOG = ScopedValue.newInstance();
+    private static final ScopedValue<TimeBudget> CURRENT_BUDGET = ScopedValue.newInstance();
 
     /// The number of polls for which a task may run past its deadline before it is abandoned.
-    private static final int GRACE_POLLS = 5;
+    private static final int GRACE_POLL_COUNT = 5;
 
     private final Watchdog watchdog = new Watchdog();
     private final Duration callTimeout;
@@ -33,17 +33,20 @@ public final class HangGuard {
     ///
     /// A task that misses the deadline is abandoned, and ends at its next call into model code.
     ///
-    /// @param callTimeout the timeout for each call of [#invoke]
+    /// @param callTimeout the timeout for each call of [#invokeModelCode]
     /// @throws MistakeException if a call exceeds that timeout
     public static void runWithWatchdog(Duration callTimeout, TimeBudget budget, Runnable task) {
         var guard = new HangGuard(callTimeout, budget);
-        var scope = ScopedValue.where(WATCHDOG, guard.watchdog).where(BUDGET, budget);
-        var future = Watchdog.start("induction", Executors.callable(() -> scope.run(task)));
+        var scopedBindings =
+                ScopedValue.where(CURRENT_WATCHDOG, guard.watchdog).where(CURRENT_BUDGET, budget);
+        var future =
+                Watchdog.startDaemon(
+                        "induction", Executors.callable(() -> scopedBindings.run(task)));
         try {
             if (guard.awaitUninterruptibly(future)) {
                 var _ = Watchdog.resultOf(future);
             }
-        } catch (TimeOver _) {
+        } catch (BudgetExhaustedError _) {
             // The task has recorded its results so far.
         }
     }
@@ -51,7 +54,7 @@ public final class HangGuard {
     /// Returns true when the task ends, or false if it is abandoned.
     private boolean awaitUninterruptibly(Future<?> task) {
         try {
-            return Watchdog.await(task, this::keepWaiting);
+            return Watchdog.await(task, this::shouldKeepWaiting);
         } catch (InterruptedException _) {
             try {
                 return awaitUninterruptibly(task);
@@ -61,21 +64,21 @@ public final class HangGuard {
         }
     }
 
-    private boolean keepWaiting() {
-        var site = watchdog.hangingSite(callTimeout);
-        if (site.isPresent()) {
-            throw hangError(site.get()).asException();
+    private boolean shouldKeepWaiting() {
+        var hangingSite = watchdog.hangingCallSite(callTimeout);
+        if (hangingSite.isPresent()) {
+            throw hangError(hangingSite.get()).asException();
         }
-        pollsPastDeadline += budget.isOver() ? 1 : 0;
-        return pollsPastDeadline < GRACE_POLLS;
+        pollsPastDeadline += budget.isExhausted() ? 1 : 0;
+        return pollsPastDeadline < GRACE_POLL_COUNT;
     }
 
     /// Runs a task with a part of the budget. Returns false if that part ran out first.
-    public static boolean within(TimeBudget partialBudget, Runnable work) {
+    public static boolean runWithinBudget(TimeBudget partialBudget, Runnable task) {
         try {
-            ScopedValue.where(BUDGET, partialBudget).run(work);
+            ScopedValue.where(CURRENT_BUDGET, partialBudget).run(task);
             return true;
-        } catch (TimeOver _) {
+        } catch (BudgetExhaustedError _) {
             checkDeadline();
             return false;
         }
@@ -83,29 +86,30 @@ public final class HangGuard {
 
     /// Aborts the current task if its budget is exhausted.
     public static void checkDeadline() {
-        if (isOver()) {
-            throw new TimeOver();
+        if (isBudgetExhausted()) {
+            throw new BudgetExhaustedError();
         }
     }
 
     /// Returns true if the budget of the current task is exhausted.
-    public static boolean isOver() {
-        return BUDGET.isBound() && BUDGET.get().isOver();
+    public static boolean isBudgetExhausted() {
+        return CURRENT_BUDGET.isBound() && CURRENT_BUDGET.get().isExhausted();
     }
 
     /// Runs model code, under the watchdog if the current thread has one.
-    public static <T> T invoke(Supplier<Mistake.Site> site, Supplier<T> code) {
-        if (!WATCHDOG.isBound()) {
-            return code.get();
+    public static <T> T invokeModelCode(
+            Supplier<Mistake.Site> siteSupplier, Supplier<T> modelCall) {
+        if (!CURRENT_WATCHDOG.isBound()) {
+            return modelCall.get();
         }
         checkDeadline();
-        return WATCHDOG.get().run(site, code);
+        return CURRENT_WATCHDOG.get().runWatched(siteSupplier, modelCall);
     }
 
-    private Mistake hangError(Mistake.Site site) {
+    private Mistake hangError(Mistake.Site hangingSite) {
         return new Mistake(
                 Mistake.Kind.STEP_HANGS,
-                site,
+                hangingSite,
                 "model code did not return within %d s in a type-correct state"
                         .formatted(callTimeout.toSeconds()),
                 "Look for a loop that does not terminate in an"

@@ -4,21 +4,26 @@ import java.time.Duration;
 
 /// The size and time limits of an induction check.
 ///
-/// @param values the number of values of a type above which its domain is restricted
-/// @param tuples the maximum number of variable bindings of a claim
-/// @param time the total time limit
-/// @param problem the time limit for the obligations of one claim, before the others are tried
-public record InductionLimits(int values, int tuples, Duration time, Duration problem) {
+/// @param maxValuesPerType the number of values of a type above which its domain is restricted
+/// @param maxBindings the maximum number of variable bindings of a claim
+/// @param totalTimeLimit the total time limit
+/// @param timeLimitPerClaim the time limit for the obligations of one claim, before the others
+///     are tried
+public record InductionLimits(
+        int maxValuesPerType,
+        int maxBindings,
+        Duration totalTimeLimit,
+        Duration timeLimitPerClaim) {
 
     /// Ten minutes in total, and one minute for each claim's first attempt.
     public static final InductionLimits DEFAULT =
             new InductionLimits(200_000, 50_000_000, Duration.ofMinutes(10), Duration.ofMinutes(1));
 
-    public InductionLimits withValues(int limit) {
-        return new InductionLimits(limit, tuples, time, problem);
+    public InductionLimits withMaxValuesPerType(int limit) {
+        return new InductionLimits(limit, maxBindings, totalTimeLimit, timeLimitPerClaim);
     }
 
-    public InductionLimits withTime(Duration limit) {
-        return new InductionLimits(values, tuples, limit, problem);
+    public InductionLimits withTotalTimeLimit(Duration limit) {
+        return new InductionLimits(maxValuesPerType, maxBindings, limit, timeLimitPerClaim);
     }
 }

@@ -10,33 +10,33 @@ import java.util.Optional;
 /// A counterexample to induction: a type-correct state that satisfies every invariant, and a
 /// step after which one is false.
 ///
-/// @param before the state; values outside `pattern` are arbitrary
-/// @param step the transition; empty if its result is not type-correct, or if `before` itself
+/// @param stateBefore the state; values outside `relevantParts` are arbitrary
+/// @param step the transition; empty if its result is not type-correct, or if `stateBefore` itself
 ///   violates a property
-/// @param tuple the violated instance of the claim, if any
+/// @param violatedClaim the violated instance of the claim, if any
 /// @param explanation a description of the failure, if it is not a claim violation
-/// @param pattern the parts of `before` that cause the failure
-/// @param reach whether a reachable state reproduces the failure
-/// @param skeleton Java source for an invariant that excludes the pattern and holds in all
+/// @param relevantParts the parts of `stateBefore` that cause the failure
+/// @param reachability whether a reachable state reproduces the failure
+/// @param suggestedLemma Java source for an invariant that excludes the pattern and holds in all
 ///   explored states; empty if none was found
-/// @param searched whether the search for that invariant ran to its end
+/// @param lemmaSearchFinished whether the search for that invariant ran to its end
 public record Counterexample(
-        GlobalState before,
+        GlobalState stateBefore,
         Optional<Trace.Transition> step,
-        Optional<Claim> tuple,
+        Optional<Claim> violatedClaim,
         Optional<String> explanation,
-        List<RelevantPart> pattern,
-        Reach reach,
-        String skeleton,
-        boolean searched) {
+        List<RelevantStatePart> relevantParts,
+        ReachabilityResult reachability,
+        String suggestedLemma,
+        boolean lemmaSearchFinished) {
 
     public Counterexample {
-        pattern = List.copyOf(pattern);
+        relevantParts = List.copyOf(relevantParts);
     }
 
     /// Returns what to do if there is no suggested invariant.
-    public String advice() {
-        if (!searched) {
+    public String adviceWithoutLemma() {
+        if (!lemmaSearchFinished) {
             return "The search for a lemma that excludes the counterexample did not finish. Use"
                     + " infer to find lemmas.";
         }
@@ -47,35 +47,58 @@ public record Counterexample(
 
     /// Returns the state and its step, if any, as a trace.
     public Trace trace() {
-        var stateOnly = new Trace(before, List.of());
-        return step.map(stateOnly::then).orElse(stateOnly);
+        var singleStateTrace = new Trace(stateBefore, List.of());
+        return step.map(singleStateTrace::then).orElse(singleStateTrace);
     }
 
     /// Returns an unclassified counterexample from a trace of one or two states.
     public static Counterexample of(
-            Trace trace, Optional<Claim> tuple, Optional<String> explanation) {
+            Trace trace, Optional<Claim> violatedClaim, Optional<String> explanation) {
         return new Counterexample(
                 trace.initial(),
                 trace.transitions().stream().findFirst(),
-                tuple,
+                violatedClaim,
                 explanation,
                 List.of(),
-                new Reach.Unknown("the check was interrupted or reached its time limit"),
+                new ReachabilityResult.Unknown(
+                        "the check was interrupted or reached its time limit"),
                 "",
                 false);
     }
 
-    public Counterexample withPattern(List<RelevantPart> parts) {
+    public Counterexample withRelevantParts(List<RelevantStatePart> newRelevantParts) {
         return new Counterexample(
-                before, step, tuple, explanation, parts, reach, skeleton, searched);
+                stateBefore,
+                step,
+                violatedClaim,
+                explanation,
+                newRelevantParts,
+                reachability,
+                suggestedLemma,
+                lemmaSearchFinished);
     }
 
-    public Counterexample withReach(Reach newReach) {
+    public Counterexample withReachability(ReachabilityResult newReachability) {
         return new Counterexample(
-                before, step, tuple, explanation, pattern, newReach, skeleton, searched);
+                stateBefore,
+                step,
+                violatedClaim,
+                explanation,
+                relevantParts,
+                newReachability,
+                suggestedLemma,
+                lemmaSearchFinished);
     }
 
-    public Counterexample withSkeleton(String lemma) {
-        return new Counterexample(before, step, tuple, explanation, pattern, reach, lemma, true);
+    public Counterexample withSuggestedLemma(String lemmaSource) {
+        return new Counterexample(
+                stateBefore,
+                step,
+                violatedClaim,
+                explanation,
+                relevantParts,
+                reachability,
+                lemmaSource,
+                true);
     }
 }

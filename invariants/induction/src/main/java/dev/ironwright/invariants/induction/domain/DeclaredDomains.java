@@ -23,15 +23,18 @@ record DeclaredDomains(Domains domains) {
 
     /// Returns the values of the collection in the bounds that a site refers to, if they have the
     /// given type. Booleans, enums and host ids have values by default.
-    Optional<List<Object>> valuesFromBounds(Site site, Class<?> type) {
-        if (site.name().isEmpty()) {
+    Optional<List<Object>> valuesFromBounds(DomainSite typeSite, Class<?> type) {
+        if (typeSite.componentName().isEmpty()) {
             return Optional.empty();
         }
-        var domainName = site.annotation(In.class).map(In::value);
+        var domainName = typeSite.annotation(In.class).map(In::value);
         var boxedType = Primitives.wrap(type);
-        return domains.find(new Parameter(site.name(), type, domainName))
+        return domains.find(new Parameter(typeSite.componentName(), type, domainName))
                 .map(values ->
-                        values.stream().map(each -> convert(boxedType, each)).distinct().toList())
+                        values.stream()
+                                .map(element -> convertNumber(boxedType, element))
+                                .distinct()
+                                .toList())
                 .filter(values -> values.stream().allMatch(boxedType::isInstance))
                 .filter(values -> !values.isEmpty() || !isContainer(type));
     }
@@ -42,7 +45,7 @@ record DeclaredDomains(Domains domains) {
                 || Map.class.isAssignableFrom(type);
     }
 
-    static Object convert(Class<?> boxedType, Object value) {
+    static Object convertNumber(Class<?> boxedType, Object value) {
         if (!(value instanceof Number number)) return value;
         if (boxedType == Long.class) return number.longValue();
         if (boxedType == Integer.class) return Math.toIntExact(number.longValue());
@@ -51,70 +54,73 @@ record DeclaredDomains(Domains domains) {
     }
 
     /// Returns the values that an explicit [In] annotation allows.
-    Optional<List<Object>> valuesFromInAnnotation(Site site, Class<?> type) {
-        return site.annotation(In.class).flatMap(_ -> valuesFromBounds(site, type));
+    Optional<List<Object>> valuesFromInAnnotation(DomainSite typeSite, Class<?> type) {
+        return typeSite.annotation(In.class).flatMap(_ -> valuesFromBounds(typeSite, type));
     }
 
-    Optional<Range> range(Site site, Class<?> type) {
-        return site.annotation(Range.class)
+    Optional<Range> rangeAnnotation(DomainSite typeSite, Class<?> type) {
+        return typeSite.annotation(Range.class)
                 .filter(_ ->
                         Set.of(Long.class, Integer.class, Short.class, Byte.class)
                                 .contains(Primitives.wrap(type)));
     }
 
-    Optional<Integer> atMost(Site site) {
-        return site.annotation(AtMost.class)
+    Optional<Integer> declaredMaxSize(DomainSite typeSite) {
+        return typeSite.annotation(AtMost.class)
                 .map(AtMost::value)
-                .map(text -> resolveNumber(site, text));
+                .map(annotationValue -> resolveNumber(typeSite, annotationValue));
     }
 
-    private int resolveNumber(Site site, String text) {
-        if (text.matches("\\d{1,6}")) {
-            return Integer.parseInt(text);
+    private int resolveNumber(DomainSite typeSite, String annotationValue) {
+        if (annotationValue.matches("\\d{1,6}")) {
+            return Integer.parseInt(annotationValue);
         }
-        return domains.said(text)
+        return domains.said(annotationValue)
                 .filter(Number.class::isInstance)
-                .map(n -> ((Number) n).intValue())
+                .map(boundValue -> ((Number) boundValue).intValue())
                 .orElseThrow(() ->
                         new InductionException(
                                 ("%s has the invalid annotation @AtMost(\"%s\"). Specify a number"
                                                 + " or the name of a numeric bound.")
-                                        .formatted(site, text)));
+                                        .formatted(typeSite, annotationValue)));
     }
 
     /// Returns whether a state or message satisfies all annotations of its record.
     boolean satisfiesAnnotations(Object value) {
-        return satisfiesAnnotations(Site.of(value.getClass()), value);
+        return satisfiesAnnotations(DomainSite.of(value.getClass()), value);
     }
 
-    boolean satisfiesAnnotations(Site site, @Nullable Object value) {
+    boolean satisfiesAnnotations(DomainSite typeSite, @Nullable Object value) {
         if (value == null || value.getClass() == domains.bounds().getClass()) {
             return true;
         }
-        var allowedValues = valuesFromInAnnotation(site, value.getClass());
+        var allowedValues = valuesFromInAnnotation(typeSite, value.getClass());
         if (allowedValues.isPresent()) {
             return allowedValues.get().contains(value);
         }
         return switch (value) {
             case Number number ->
-                    range(site, value.getClass()).stream()
+                    rangeAnnotation(typeSite, value.getClass()).stream()
                             .allMatch(it ->
                                     it.min() <= number.longValue()
                                             && number.longValue() <= it.max());
             case Record _ ->
                     Records.components(value.getClass()).stream()
-                            .allMatch(each ->
-                                    satisfiesAnnotations(Site.of(each), Records.get(each, value)));
+                            .allMatch(element ->
+                                    satisfiesAnnotations(
+                                            DomainSite.of(element), Records.get(element, value)));
             case Optional<?> optional ->
-                    satisfiesAnnotations(site.content(), optional.orElse(null));
+                    satisfiesAnnotations(typeSite.valueSite(), optional.orElse(null));
             case Collection<?> values ->
-                    values.size() <= atMost(site).orElse(values.size())
+                    values.size() <= declaredMaxSize(typeSite).orElse(values.size())
                             && values.stream()
-                                    .allMatch(each -> satisfiesAnnotations(site.elements(), each));
+                                    .allMatch(element ->
+                                            satisfiesAnnotations(typeSite.elementSite(), element));
             case Map<?, ?> map ->
-                    map.keySet().stream().allMatch(key -> satisfiesAnnotations(site.keys(), key))
+                    map.keySet().stream()
+                                    .allMatch(key -> satisfiesAnnotations(typeSite.keySite(), key))
                             && map.values().stream()
-                                    .allMatch(it -> satisfiesAnnotations(site.content(), it));
+                                    .allMatch(it -> satisfiesAnnotations(typeSite.valueSite(), it));
             default -> true;
         };
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.domain;
 
 import dev.ironwright.invariants.induction.formula.SecondCopy;
-import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
@@ -25,41 +25,43 @@ import java.util.stream.IntStream;
 /// The values that each field takes in reachable states, and those that were added to close the
 /// domains under the steps. The instance is explored when a value is first needed.
 public final class ObservedValues {
-    private final Supplier<Sample> sample;
-    private final Map<Site, Set<Object>> valuesByField = new HashMap<>();
-    private final Set<Packet<?>> packets = new HashSet<>();
+    private final Supplier<StateSample> stateSample;
+    private final Map<DomainSite, Set<Object>> valuesByField = new HashMap<>();
+    private final Set<Packet<?>> observedPackets = new HashSet<>();
     private final List<Object> addedValues = new ArrayList<>();
     private boolean isExplored;
 
-    public ObservedValues(Supplier<Sample> sample) {
-        this.sample = sample;
+    public ObservedValues(Supplier<StateSample> stateSample) {
+        this.stateSample = stateSample;
     }
 
     /// Adds a packet, or the value of a state variable, that a step produces.
-    public void widen(Object value) {
+    public void addToDomains(Object value) {
         addedValues.add(value instanceof Packet<?> packet ? packet.message() : value);
         observe(value);
     }
 
-    /// Returns the values of a type that were added by [#widen].
-    List<Object> added(Class<?> type) {
+    /// Returns the values of a type that were added by [#addToDomains].
+    List<Object> addedValuesOfType(Class<?> type) {
         return addedValues.stream().filter(type::isInstance).toList();
     }
 
-    Set<Object> at(Site site) {
-        explore();
-        return valuesByField.getOrDefault(site, Set.of());
+    Set<Object> valuesAt(DomainSite typeSite) {
+        exploreOnce();
+        return valuesByField.getOrDefault(typeSite, Set.of());
     }
 
     boolean contains(Packet<?> packet) {
-        explore();
-        return packets.contains(packet);
+        exploreOnce();
+        return observedPackets.contains(packet);
     }
 
-    private void explore() {
+    private void exploreOnce() {
         if (!isExplored) {
-            var facts = sample.get();
-            IntStream.range(0, facts.size()).mapToObj(facts::fact).forEach(this::observe);
+            var sampledFacts = stateSample.get();
+            IntStream.range(0, sampledFacts.size())
+                    .mapToObj(sampledFacts::factAt)
+                    .forEach(this::observe);
             isExplored = true;
         }
     }
@@ -68,32 +70,35 @@ public final class ObservedValues {
         switch (fact) {
             case At<?> host -> observe(host.state());
             case Packet<?> packet -> {
-                packets.add(packet);
+                observedPackets.add(packet);
                 observe(packet.message());
             }
             case SecondCopy _, Environment _ -> {}
-            default -> observe(Site.of(fact.getClass()), fact);
+            default -> observe(DomainSite.of(fact.getClass()), fact);
         }
     }
 
-    private void observe(Site site, @Nullable Object value) {
+    private void observe(DomainSite typeSite, @Nullable Object value) {
         if (value == null
-                || !valuesByField.computeIfAbsent(site, _ -> new LinkedHashSet<>()).add(value)) {
+                || !valuesByField
+                        .computeIfAbsent(typeSite, _ -> new LinkedHashSet<>())
+                        .add(value)) {
             return;
         }
         switch (value) {
             case HostId _ -> {}
-            case Record _ when site.name().isEmpty() ->
+            case Record _ when typeSite.componentName().isEmpty() ->
                     Records.components(value.getClass())
-                            .forEach(each -> observe(Site.of(each), Records.get(each, value)));
-            case Record _ -> observe(Site.of(value.getClass()), value);
-            case Optional<?> optional -> observe(site.content(), optional.orElse(null));
+                            .forEach(element ->
+                                    observe(DomainSite.of(element), Records.get(element, value)));
+            case Record _ -> observe(DomainSite.of(value.getClass()), value);
+            case Optional<?> optional -> observe(typeSite.valueSite(), optional.orElse(null));
             case Collection<?> collection ->
-                    collection.forEach(each -> observe(site.elements(), each));
+                    collection.forEach(element -> observe(typeSite.elementSite(), element));
             case Map<?, ?> map ->
-                    map.forEach((key, each) -> {
-                        observe(site.keys(), key);
-                        observe(site.content(), each);
+                    map.forEach((key, element) -> {
+                        observe(typeSite.keySite(), key);
+                        observe(typeSite.valueSite(), element);
                     });
             default -> {}
         }

@@ -17,61 +17,67 @@ import java.util.function.Predicate;
 
 /// All packets that can appear in a collection that a claim or action reads as a whole.
 ///
-/// @param host the destination, if the collection is an inbox
-/// @param packets the facts of the possible packets
-public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntArray packets) {
+/// @param destination the destination, if the collection is an inbox
+/// @param packetFactIds the facts of the possible packets
+public record PacketGroup(
+        StateSpace stateSpace, Optional<HostId> destination, ImmutableIntArray packetFactIds) {
     /// The maximum number of packets whose subsets are enumerated.
-    public static final int MAX_PACKETS = 16;
+    public static final int MAX_ENUMERATED_PACKETS = 16;
 
     /// Returns all packets of a type.
-    public static PacketGroup of(StateSpace space, Class<?> message) {
-        return sorted(space, Optional.empty(), packet -> message.isInstance(packet.message()));
+    public static PacketGroup ofMessageType(StateSpace stateSpace, Class<?> messageType) {
+        return sortedMatching(
+                stateSpace, Optional.empty(), packet -> messageType.isInstance(packet.message()));
     }
 
     /// Returns the packets to a host whose messages satisfy a condition.
-    public static PacketGroup to(StateSpace space, HostId host, Predicate<Message> reads) {
-        return sorted(
-                space,
-                Optional.of(host),
-                packet -> packet.destination().equals(host) && reads.test(packet.message()));
+    public static PacketGroup addressedTo(
+            StateSpace stateSpace, HostId destination, Predicate<Message> messageFilter) {
+        return sortedMatching(
+                stateSpace,
+                Optional.of(destination),
+                packet ->
+                        packet.destination().equals(destination)
+                                && messageFilter.test(packet.message()));
     }
 
-    private static PacketGroup sorted(
-            StateSpace space, Optional<HostId> host, Predicate<Packet<?>> isIncluded) {
-        var instance = space.instance();
-        Comparator<Packet<?>> order =
-                Comparator.<Packet<?>>comparingInt(p -> instance.indexOf(p.source()))
-                        .thenComparingInt(p -> instance.indexOf(p.destination()))
+    private static PacketGroup sortedMatching(
+            StateSpace stateSpace, Optional<HostId> destination, Predicate<Packet<?>> isIncluded) {
+        var instance = stateSpace.instance();
+        Comparator<Packet<?>> packetOrder =
+                Comparator.<Packet<?>>comparingInt(packet -> instance.indexOf(packet.source()))
+                        .thenComparingInt(packet -> instance.indexOf(packet.destination()))
                         .thenComparing(Packet::toString);
-        var packetFacts =
-                space.packets()
+        var sortedFactIds =
+                stateSpace
+                        .packetFactIds()
                         .boxed()
-                        .filter(id -> isIncluded.test(space.packet(id)))
-                        .sorted(Comparator.comparing(space::packet, order))
+                        .filter(factId -> isIncluded.test(stateSpace.packetOfFact(factId)))
+                        .sorted(Comparator.comparing(stateSpace::packetOfFact, packetOrder))
                         .toList();
-        return new PacketGroup(space, host, ImmutableIntArray.copyOf(packetFacts));
+        return new PacketGroup(stateSpace, destination, ImmutableIntArray.copyOf(sortedFactIds));
     }
 
     /// Returns the [Packets] or [Inbox] of a state.
     ///
     /// @param isInFlight tests whether the packet with a given fact is in flight
-    /// @param reversed whether to reverse the order of the packets
+    /// @param reversesOrder whether to reverse the order of the packets
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public Object among(IntPredicate isInFlight, boolean reversed) {
+    public Object toModelCollection(IntPredicate isInFlight, boolean reversesOrder) {
         var presentPackets = new ArrayList<Packet<?>>();
-        for (int i = 0; i < packets.length(); i++) {
-            if (isInFlight.test(packets.get(i))) {
-                presentPackets.add(space.packet(packets.get(i)));
+        for (int i = 0; i < packetFactIds.length(); i++) {
+            if (isInFlight.test(packetFactIds.get(i))) {
+                presentPackets.add(stateSpace.packetOfFact(packetFactIds.get(i)));
             }
         }
-        List orderedPackets = reversed ? presentPackets.reversed() : presentPackets;
-        return host.isPresent()
-                ? new Inbox<Message>(host.get(), orderedPackets)
+        List orderedPackets = reversesOrder ? presentPackets.reversed() : presentPackets;
+        return destination.isPresent()
+                ? new Inbox<Message>(destination.get(), orderedPackets)
                 : new Packets<Message>(orderedPackets);
     }
 
-    /// Returns the membership test of a subset, in which bit `i` stands for `packets[i]`.
-    public static IntPredicate subset(ImmutableIntArray packets, int subsetMask) {
-        return fact -> (subsetMask >>> packets.indexOf(fact) & 1) != 0;
+    /// Returns the membership test of a subset, in which bit `i` stands for `packetFactIds[i]`.
+    public static IntPredicate subsetPredicate(ImmutableIntArray packetFactIds, int subsetMask) {
+        return factId -> (subsetMask >>> packetFactIds.indexOf(factId) & 1) != 0;
     }
 }

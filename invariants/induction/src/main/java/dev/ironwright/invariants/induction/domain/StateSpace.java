@@ -3,10 +3,10 @@ package dev.ironwright.invariants.induction.domain;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.environment.Environments;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.induction.formula.Facts;
+import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
@@ -36,11 +36,11 @@ import java.util.stream.Stream;
 /// and the environment, if present. Each value of a slot is a fact. Each packet has two facts,
 /// which follow those of the slots: that it is in flight, and that a second copy is. Senders cannot
 /// be forged, so packets are limited to the routes on which some step sends.
-public final class StateSpace implements Facts {
+public final class StateSpace implements FactTable {
     private final Instance instance;
     private final ObservedValues observedValues;
-    private final boolean observedOnly;
-    private final TypeValues typeValues;
+    private final boolean usesOnlyObservedPackets;
+    private final TypeDomainEnumerator typeValues;
     private final StateEquivalence equivalence;
     private final List<Object> facts = new ArrayList<>();
     private final List<Integer> slotOfFact = new ArrayList<>();
@@ -49,27 +49,27 @@ public final class StateSpace implements Facts {
     private final Map<Object, Integer> packetIds = new HashMap<>();
     private final Map<Class<?>, List<Object>> valuesByType = new HashMap<>();
     private final Set<Class<?>> messageClasses = new LinkedHashSet<>();
-    private final Set<Route> routes = new HashSet<>();
-    private final List<GlobalState> initial;
+    private final Set<PacketRoute> openRoutes = new HashSet<>();
+    private final List<GlobalState> initialStates;
     private final int sharedSlot;
     private final int ghostSlot;
     private final int environmentSlot;
 
-    private record Route(HostId source, HostId destination, Class<?> message) {}
+    private record PacketRoute(HostId source, HostId destination, Class<?> messageClass) {}
 
-    /// @param limit the size above which a domain is restricted to its observed values; 0 also
-    ///     restricts the packets to the observed ones
-    public StateSpace(Instance instance, ObservedValues observedValues, int limit) {
+    /// @param maxDomainSize the size above which a domain is restricted to its observed values;
+    ///     0 also restricts the packets to the observed ones
+    public StateSpace(Instance instance, ObservedValues observedValues, int maxDomainSize) {
         this.instance = instance;
         this.observedValues = observedValues;
-        observedOnly = limit == 0;
-        typeValues = new TypeValues(instance.domains(), observedValues, limit);
+        usesOnlyObservedPackets = maxDomainSize == 0;
+        typeValues = new TypeDomainEnumerator(instance.domains(), observedValues, maxDomainSize);
         equivalence = StateEquivalence.of(instance.model());
-        initial = new Stepper(instance).initial();
-        for (int host = 0; host < hosts(); host++) {
-            int slot = host;
+        initialStates = new SuccessorGenerator(instance).initialStates();
+        for (int hostIndex = 0; hostIndex < hostCount(); hostIndex++) {
+            int slot = hostIndex;
             addSlot(
-                    Stream.of(instance.role(host).state()),
+                    Stream.of(instance.role(hostIndex).state()),
                     state -> state.hosts().get(slot).state());
         }
         var setup = instance.setup();
@@ -83,33 +83,35 @@ public final class StateSpace implements Facts {
                         : addSlot(
                                 Stream.of(setup.ghost().get().getClass()),
                                 state -> state.ghost().orElseThrow());
-        environmentSlot = setup.faults().happen() ? addSlot(environments()) : -1;
+        environmentSlot = setup.faults().happen() ? addSlot(reachableEnvironments()) : -1;
     }
 
     private Stream<Class<?>> sharedTypes() {
         return Stream.concat(
                         instance.setup().shared().stream(),
-                        observedValues.added(Object.class).stream())
+                        observedValues.addedValuesOfType(Object.class).stream())
                 .<Class<?>>map(Object::getClass)
                 .filter(type ->
                         instance.setup().shared().stream().anyMatch(type::isInstance)
                                 || instance.model().actions().stream()
                                         .flatMap(action -> action.shared().stream())
-                                        .anyMatch(declared -> declared.isAssignableFrom(type)))
+                                        .anyMatch(declaredType ->
+                                                declaredType.isAssignableFrom(type)))
                 .distinct();
     }
 
-    private int addSlot(Stream<Class<?>> classes, Function<GlobalState, Object> initialValueOf) {
+    private int addSlot(
+            Stream<Class<?>> valueClasses, Function<GlobalState, Object> initialValueOf) {
         var domain = new ArrayList<>();
-        classes.forEach(type -> domain.addAll(valuesOf(type)));
-        for (var state : initial) {
-            domain.add(checkDeclared(initialValueOf.apply(state)));
+        valueClasses.forEach(type -> domain.addAll(valuesOf(type)));
+        for (var state : initialStates) {
+            domain.add(requireInDeclaredDomain(initialValueOf.apply(state)));
         }
         return addSlot(domain);
     }
 
-    private Object checkDeclared(Object value) {
-        if (!isDeclared(value)) {
+    private Object requireInDeclaredDomain(Object value) {
+        if (!isInDeclaredDomain(value)) {
             throw new InductionException(
                     ("the initial value %s is outside its declared domain. Correct the @In,"
                                     + " @Range or @AtMost annotations of its record.")
@@ -119,40 +121,42 @@ public final class StateSpace implements Facts {
     }
 
     private List<Object> valuesOf(Class<?> type) {
-        return valuesByType.computeIfAbsent(type, typeValues::of);
+        return valuesByType.computeIfAbsent(type, typeValues::valuesOf);
     }
 
     private int addSlot(Collection<?> domain) {
         int slot = factIdsBySlot.size();
-        var byValue = new HashMap<Object, Integer>();
+        var factIdsByValue = new HashMap<Object, Integer>();
         for (var value : domain) {
-            if (byValue.putIfAbsent(equivalence.wrap(value), facts.size()) == null) {
-                facts.add(slot < hosts() ? new At<>(instance.hosts().get(slot), value) : value);
+            if (factIdsByValue.putIfAbsent(equivalence.wrap(value), facts.size()) == null) {
+                facts.add(slot < hostCount() ? new At<>(instance.hosts().get(slot), value) : value);
                 slotOfFact.add(slot);
             }
         }
-        factIdsBySlot.add(byValue);
+        factIdsBySlot.add(factIdsByValue);
         firstFactOfSlot.add(facts.size());
         return slot;
     }
 
     /// Enumerates the reachable states of the environment, that is, of the faults and clocks.
     /// The result is exact, because the environment changes independently of the hosts.
-    private Collection<Environment> environments() {
+    private Collection<Environment> reachableEnvironments() {
         var environmentRules = new Environments(instance);
-        var reachable = new LinkedHashSet<Environment>();
+        var visitedEnvironments = new LinkedHashSet<Environment>();
         var queue = new ArrayDeque<>(List.of(Environments.calm(instance)));
         while (!queue.isEmpty()) {
             HangGuard.checkDeadline();
             var environment = queue.remove();
-            if (!reachable.add(environment)) {
+            if (!visitedEnvironments.add(environment)) {
                 continue;
             }
-            if (reachable.size() > InductionLimits.DEFAULT.values()) {
+            if (visitedEnvironments.size() > InductionLimits.DEFAULT.maxValuesPerType()) {
                 throw new InductionException(
                         "the faults and clocks have too many states. Lower their budgets.");
             }
-            environmentRules.after(environment).forEach(next -> queue.add(next.after()));
+            environmentRules
+                    .after(environment)
+                    .forEach(transition -> queue.add(transition.after()));
             instance.hosts().stream()
                     .filter(host -> mayCrash(environment, host))
                     .forEach(host -> queue.add(Environments.crashed(environment, host)));
@@ -163,7 +167,7 @@ public final class StateSpace implements Facts {
                 queue.add(Environments.doubled(environment));
             }
         }
-        return reachable;
+        return visitedEnvironments;
     }
 
     public static boolean mayCrash(Environment environment, HostId host) {
@@ -174,12 +178,13 @@ public final class StateSpace implements Facts {
     /// Adds every packet that has the same source, destination and message class as the given one.
     ///
     /// @return the facts of the new packets
-    public List<Integer> open(Packet<?> examplePacket) {
+    public List<Integer> openRoute(Packet<?> examplePacket) {
         var type = examplePacket.message().getClass();
-        var addedFacts = new ArrayList<Integer>();
+        var addedFactIds = new ArrayList<Integer>();
         if (instance.indexOf(examplePacket.destination()) >= 0
-                && routes.add(
-                        new Route(examplePacket.source(), examplePacket.destination(), type))) {
+                && openRoutes.add(
+                        new PacketRoute(
+                                examplePacket.source(), examplePacket.destination(), type))) {
             messageClasses.add(type);
             for (var message : valuesOf(type)) {
                 var packet =
@@ -187,37 +192,37 @@ public final class StateSpace implements Facts {
                                 examplePacket.source(),
                                 examplePacket.destination(),
                                 (Message) message);
-                if (!observedOnly || observedValues.contains(packet)) {
-                    addPacket(packet, addedFacts);
+                if (!usesOnlyObservedPackets || observedValues.contains(packet)) {
+                    addPacket(packet, addedFactIds);
                 }
             }
         }
-        return addedFacts;
+        return addedFactIds;
     }
 
     /// Adds the packets of the initial states and their routes, and returns their facts.
-    public List<Integer> openInitial() {
-        var addedFacts = new ArrayList<Integer>();
-        for (var state : initial) {
+    public List<Integer> openInitialRoutes() {
+        var addedFactIds = new ArrayList<Integer>();
+        for (var state : initialStates) {
             for (var packet : state.network()) {
-                checkDeclared(packet);
-                addedFacts.addAll(open(packet));
-                addPacket(packet, addedFacts);
+                requireInDeclaredDomain(packet);
+                addedFactIds.addAll(openRoute(packet));
+                addPacket(packet, addedFactIds);
             }
         }
-        return addedFacts;
+        return addedFactIds;
     }
 
-    private void addPacket(Packet<?> packet, List<Integer> addedFacts) {
+    private void addPacket(Packet<?> packet, List<Integer> addedFactIds) {
         if (packetIds.putIfAbsent(equivalence.wrap(packet), facts.size()) == null) {
-            addedFacts.add(facts.size());
+            addedFactIds.add(facts.size());
             facts.add(packet);
             facts.add(new SecondCopy(packet));
         }
     }
 
     /// Returns whether a packet, or the value of a slot, satisfies the model's annotations.
-    public boolean isDeclared(Object value) {
+    public boolean isInDeclaredDomain(Object value) {
         return new DeclaredDomains(instance.domains())
                 .satisfiesAnnotations(value instanceof Packet<?> packet ? packet.message() : value);
     }
@@ -233,15 +238,15 @@ public final class StateSpace implements Facts {
     }
 
     @Override
-    public Object fact(int id) {
-        return facts.get(id);
+    public Object factAt(int factId) {
+        return facts.get(factId);
     }
 
-    public List<GlobalState> initial() {
-        return initial;
+    public List<GlobalState> initialStates() {
+        return initialStates;
     }
 
-    public int hosts() {
+    public int hostCount() {
         return instance.hosts().size();
     }
 
@@ -260,105 +265,110 @@ public final class StateSpace implements Facts {
         return environmentSlot;
     }
 
-    public int slots() {
+    public int slotCount() {
         return factIdsBySlot.size();
     }
 
-    /// Returns the first fact of a slot; for [#slots()], the first fact of a packet.
-    public int first(int slot) {
+    /// Returns the first fact of a slot; for [#slotCount()], the first fact of a packet.
+    public int firstFactId(int slot) {
         return firstFactOfSlot.get(slot);
     }
 
-    public int size(int slot) {
-        return first(slot + 1) - first(slot);
+    public int domainSize(int slot) {
+        return firstFactId(slot + 1) - firstFactId(slot);
     }
 
-    public IntStream factsOf(int slot) {
-        return IntStream.range(first(slot), first(slot + 1));
+    public IntStream factIdsOf(int slot) {
+        return IntStream.range(firstFactId(slot), firstFactId(slot + 1));
     }
 
     /// Returns the slot of a fact, or -1 if the fact is about a packet.
-    public int slotOf(int fact) {
-        return fact < slotOfFact.size() ? slotOfFact.get(fact) : -1;
+    public int slotOf(int factId) {
+        return factId < slotOfFact.size() ? slotOfFact.get(factId) : -1;
     }
 
     /// Returns the value of a slot's fact, without the id of the host.
-    public Object value(int fact) {
-        return facts.get(fact) instanceof At<?> host ? host.state() : facts.get(fact);
+    public Object valueOfFact(int factId) {
+        return facts.get(factId) instanceof At<?> host ? host.state() : facts.get(factId);
     }
 
     /// Returns the fact that a slot has a value, or -1 if the value is outside the domain.
-    public int id(int slot, Object value) {
+    public int factIdOf(int slot, Object value) {
         return factIdsBySlot.get(slot).getOrDefault(equivalence.wrap(value), -1);
     }
 
     /// Returns the fact that a packet is in flight, or -1 if it is outside the domain. The fact of
     /// its second copy is the next one.
-    public int id(Packet<?> packet) {
+    public int factIdOf(Packet<?> packet) {
         return packetIds.getOrDefault(equivalence.wrap(packet), -1);
     }
 
-    public Packet<?> packet(int fact) {
-        return (Packet<?>) facts.get(fact);
+    public Packet<?> packetOfFact(int factId) {
+        return (Packet<?>) facts.get(factId);
     }
 
     /// Returns the facts that packets are in flight.
-    public IntStream packets() {
-        return IntStream.iterate(first(slots()), id -> id < facts.size(), id -> id + 2);
+    public IntStream packetFactIds() {
+        return IntStream.iterate(
+                firstFactId(slotCount()), factId -> factId < facts.size(), factId -> factId + 2);
     }
 
     /// Returns the classes of the messages that can be in the network.
-    public Set<Class<?>> kinds() {
+    public Set<Class<?>> messageClasses() {
         return messageClasses;
     }
 
     /// Returns the name of a slot in reports.
-    public String name(int slot) {
-        if (slot < hosts()) {
+    public String slotName(int slot) {
+        if (slot < hostCount()) {
             return instance.hosts().get(slot).toString();
         }
         return slot == sharedSlot ? "shared" : slot == ghostSlot ? "ghost" : "environment";
     }
 
     /// Returns the number of values of each slot and message class.
-    public List<Size> sizes() {
-        var sizes = new ArrayList<Size>();
-        for (int slot = 0; slot < slots(); slot++) {
-            sizes.add(new Size(name(slot), size(slot)));
+    public List<DomainSize> domainSizes() {
+        var domainSizes = new ArrayList<DomainSize>();
+        for (int slot = 0; slot < slotCount(); slot++) {
+            domainSizes.add(new DomainSize(slotName(slot), domainSize(slot)));
         }
         for (var type : messageClasses) {
-            long count = packets().filter(id -> type.isInstance(packet(id).message())).count();
-            sizes.add(new Size(type.getSimpleName() + " packets", (int) count));
+            long packetCount =
+                    packetFactIds()
+                            .filter(factId -> type.isInstance(packetOfFact(factId).message()))
+                            .count();
+            domainSizes.add(new DomainSize(type.getSimpleName() + " packets", (int) packetCount));
         }
-        return sizes;
+        return domainSizes;
     }
 
     /// Returns the number of type-correct states, ignoring copies of packets.
-    public BigInteger states() {
-        return IntStream.range(0, slots())
-                .mapToObj(slot -> BigInteger.valueOf(size(slot)))
+    public BigInteger stateCount() {
+        return IntStream.range(0, slotCount())
+                .mapToObj(slot -> BigInteger.valueOf(domainSize(slot)))
                 .reduce(BigInteger.ONE, BigInteger::multiply)
                 .shiftLeft(packetIds.size());
     }
 
     /// Returns the domains that were derived from exploration or restricted.
-    public List<FieldDomain> derived() {
-        return typeValues.derived();
+    public List<FieldDomain> derivedDomains() {
+        return typeValues.derivedDomains();
     }
 
     /// Returns whether the state is a single variable that was restricted to its reachable values.
     /// Every true invariant is then inductive.
     public boolean hasOnlyReachableStates() {
-        return slots() == 1
+        return slotCount() == 1
                 && packetIds.isEmpty()
-                && derived().stream().anyMatch(FieldDomain::restricted)
-                && factsOf(0)
-                        .mapToObj(this::value)
-                        .allMatch(it -> observedValues.at(Site.of(it.getClass())).contains(it));
+                && derivedDomains().stream().anyMatch(FieldDomain::isRestricted)
+                && factIdsOf(0)
+                        .mapToObj(this::valueOfFact)
+                        .allMatch(it ->
+                                observedValues.valuesAt(DomainSite.of(it.getClass())).contains(it));
     }
 
     /// Names the largest domain and the bounds to lower.
-    public String advice() {
-        return typeValues.advice();
+    public String sizeReductionAdvice() {
+        return typeValues.sizeReductionAdvice();
     }
 }

@@ -6,8 +6,8 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
@@ -27,104 +27,123 @@ import java.util.function.IntPredicate;
 /// the same remaining condition share an edge, so the formula is far smaller than the truth table.
 public final class ClaimEncoder {
     /// The cost of evaluating a claim on a set of packets, relative to one on single packets.
-    private static final int COST_OF_A_SUBSET = 4;
+    private static final int SUBSET_EVALUATION_COST = 4;
 
-    private final StateSpace space;
-    private final ClaimType type;
-    private final ClaimHeader header;
-    private final Optional<Axis> witnesses;
-    private final Object[] values;
+    private final StateSpace stateSpace;
+    private final ClaimType claimType;
+    private final ClaimVariables claimVariables;
+    private final Optional<VariableRange> witnessRange;
+    private final Object[] variableValues;
     private final int[] factOfSlot;
 
-    /// @param limit the maximum number of evaluations
+    /// @param maxEvaluations the maximum number of evaluations
     /// @throws InductionException if the claim is unsupported or too large
-    public ClaimEncoder(StateSpace space, ClaimType type, long limit) {
-        this.space = space;
-        this.type = type;
-        header = new ClaimHeader(space, type);
-        witnesses = type.witness().map(witness -> ClaimHeader.axis(space, witness));
-        values = new Object[header.axes().size()];
-        factOfSlot = new int[space.slots()];
+    public ClaimEncoder(StateSpace stateSpace, ClaimType claimType, long maxEvaluations) {
+        this.stateSpace = stateSpace;
+        this.claimType = claimType;
+        claimVariables = new ClaimVariables(stateSpace, claimType);
+        witnessRange =
+                claimType.witness().map(witness -> ClaimVariables.rangeOf(stateSpace, witness));
+        variableValues = new Object[claimVariables.variableRanges().size()];
+        factOfSlot = new int[stateSpace.slotCount()];
         Arrays.fill(factOfSlot, -1);
-        double cost =
-                header.countAssignments() * witnesses.map(Axis::size).orElse(1) * subsetCost();
-        if (cost > limit) {
+        double evaluationCost =
+                claimVariables.countAssignments()
+                        * witnessRange.map(VariableRange::size).orElse(1)
+                        * subsetCost();
+        if (evaluationCost > maxEvaluations) {
             throw new InductionException(
                     ("claim %s has %,.0f combinations of values, but induction supports at most"
                                     + " %,d. %s")
-                            .formatted(type.name(), cost, limit, space.advice()));
+                            .formatted(
+                                    claimType.name(),
+                                    evaluationCost,
+                                    maxEvaluations,
+                                    stateSpace.sizeReductionAdvice()));
         }
     }
 
     private double subsetCost() {
-        if (header.groups().isEmpty()) {
+        if (claimVariables.packetGroupVariables().isEmpty()) {
             return 1;
         }
-        var choices = header.groups().stream().map(i -> header.axes().get(i).values()).toList();
+        var packetGroupChoices =
+                claimVariables.packetGroupVariables().stream()
+                        .map(i -> claimVariables.variableRanges().get(i).values())
+                        .toList();
         int maxPacketCount =
-                Lists.cartesianProduct(choices).stream()
-                        .mapToInt(groups -> union(groups).length())
+                Lists.cartesianProduct(packetGroupChoices).stream()
+                        .mapToInt(packetGroups -> unionOfPacketFacts(packetGroups).length())
                         .max()
                         .orElse(0);
-        if (maxPacketCount > PacketGroup.MAX_PACKETS) {
+        if (maxPacketCount > PacketGroup.MAX_ENUMERATED_PACKETS) {
             throw new InductionException(
                     ("claim %s reads a set of %d possible packets, but induction can enumerate the"
                                     + " subsets of at most %d. Choose smaller bounds, reject"
                                     + " impossible messages in their constructors, or use one"
                                     + " Packet<…> component for each member of a quorum.")
-                            .formatted(type.name(), maxPacketCount, PacketGroup.MAX_PACKETS));
+                            .formatted(
+                                    claimType.name(),
+                                    maxPacketCount,
+                                    PacketGroup.MAX_ENUMERATED_PACKETS));
         }
-        return Math.scalb((double) COST_OF_A_SUBSET, maxPacketCount);
+        return Math.scalb((double) SUBSET_EVALUATION_COST, maxPacketCount);
     }
 
-    private static ImmutableIntArray union(List<Object> groups) {
+    private static ImmutableIntArray unionOfPacketFacts(List<Object> packetGroups) {
         return ImmutableIntArray.copyOf(
-                groups.stream()
-                        .flatMapToInt(it -> ((PacketGroup) it).packets().stream())
+                packetGroups.stream()
+                        .flatMapToInt(it -> ((PacketGroup) it).packetFactIds().stream())
                         .distinct());
     }
 
-    public Formula violation() {
-        return violation(0);
+    public Formula encodeViolation() {
+        return encodeViolation(0);
     }
 
-    private Formula violation(int depth) {
-        if (depth == values.length) {
-            if (witnesses.isPresent()) {
-                return noWitnessCondition(witnesses.get());
+    private Formula encodeViolation(int variableIndex) {
+        if (variableIndex == variableValues.length) {
+            if (witnessRange.isPresent()) {
+                return noWitnessCondition(witnessRange.get());
             }
-            return header.groups().isEmpty() ? Formula.of(!holds(values)) : violatingSubsets();
+            return claimVariables.packetGroupVariables().isEmpty()
+                    ? Formula.of(!claimHolds(variableValues))
+                    : encodeViolatingSubsets();
         }
-        var axis = header.axes().get(depth);
+        var variableRange = claimVariables.variableRanges().get(variableIndex);
         var valuesByCondition = new LinkedHashMap<Formula, BitSet>();
-        for (int index = 0; index < axis.size(); index++) {
-            int fact = axis.fact(index);
-            int slot = fact < 0 ? -1 : space.slotOf(fact);
-            int boundFact = slot < 0 ? -1 : factOfSlot[slot];
-            if (boundFact >= 0 && boundFact != fact) {
+        for (int valueIndex = 0; valueIndex < variableRange.size(); valueIndex++) {
+            int factId = variableRange.factIdAt(valueIndex);
+            int slot = factId < 0 ? -1 : stateSpace.slotOf(factId);
+            int boundFactId = slot < 0 ? -1 : factOfSlot[slot];
+            if (boundFactId >= 0 && boundFactId != factId) {
                 continue; // A variable cannot have two values at once.
             }
-            values[depth] = axis.values().get(index);
-            bind(slot, fact);
-            var remainingCondition = violation(depth + 1);
-            bind(slot, boundFact);
+            variableValues[variableIndex] = variableRange.values().get(valueIndex);
+            bindSlot(slot, factId);
+            var remainingCondition = encodeViolation(variableIndex + 1);
+            bindSlot(slot, boundFactId);
             if (!remainingCondition.isFalse()) {
-                valuesByCondition.computeIfAbsent(remainingCondition, _ -> new BitSet()).set(index);
+                valuesByCondition
+                        .computeIfAbsent(remainingCondition, _ -> new BitSet())
+                        .set(valueIndex);
             }
         }
-        return valuesByCondition.isEmpty() ? Formula.FALSE : axis.exists(valuesByCondition);
+        return valuesByCondition.isEmpty()
+                ? Formula.FALSE
+                : variableRange.exists(valuesByCondition);
     }
 
-    private void bind(int slot, int fact) {
+    private void bindSlot(int slot, int factId) {
         if (slot >= 0) {
-            factOfSlot[slot] = fact;
+            factOfSlot[slot] = factId;
         }
     }
 
-    private boolean holds(Object[] assignment) {
-        return header.evaluate(
+    private boolean claimHolds(Object[] assignment) {
+        return claimVariables.evaluateOrElse(
                 () -> {
-                    var claim = header.claim(assignment);
+                    var claim = claimVariables.instantiateClaim(assignment);
                     return claim instanceof Constraint constraint
                             ? constraint.holds()
                             : ((Invariant) claim).holds();
@@ -132,62 +151,73 @@ public final class ClaimEncoder {
                 false);
     }
 
-    private Formula violatingSubsets() {
-        var packets = union(header.groups().stream().map(i -> values[i]).toList());
-        boolean isOrderedNetwork = space.instance().setup().network().ordered();
+    private Formula encodeViolatingSubsets() {
+        var packetFactIds =
+                unionOfPacketFacts(
+                        claimVariables.packetGroupVariables().stream()
+                                .map(i -> variableValues[i])
+                                .toList());
+        boolean isOrderedNetwork = stateSpace.instance().setup().network().ordered();
         var violatingSubsets = new BitSet();
-        for (int subsetMask = 0; subsetMask < 1 << packets.length(); subsetMask++) {
-            var isInFlight = PacketGroup.subset(packets, subsetMask);
-            boolean holds = holds(withSubset(isInFlight, false));
-            if (isOrderedNetwork && holds != holds(withSubset(isInFlight, true))) {
-                throw header.unsupported(
+        for (int subsetMask = 0; subsetMask < 1 << packetFactIds.length(); subsetMask++) {
+            var isInFlight = PacketGroup.subsetPredicate(packetFactIds, subsetMask);
+            boolean claimHolds = claimHolds(assignmentWithSubset(isInFlight, false));
+            if (isOrderedNetwork
+                    && claimHolds != claimHolds(assignmentWithSubset(isInFlight, true))) {
+                throw claimVariables.unsupportedClaimError(
                         "depends on the order of packets", "Verify the claim with check");
             }
-            violatingSubsets.set(subsetMask, !holds);
+            violatingSubsets.set(subsetMask, !claimHolds);
         }
-        return Formula.table(packets, violatingSubsets);
+        return Formula.fromTruthTable(packetFactIds, violatingSubsets);
     }
 
-    private Object[] withSubset(IntPredicate isInFlight, boolean reversed) {
-        var assignment = values.clone();
-        header.groups()
-                .forEach(
-                        i -> assignment[i] = ((PacketGroup) values[i]).among(isInFlight, reversed));
+    private Object[] assignmentWithSubset(IntPredicate isInFlight, boolean reversesOrder) {
+        var assignment = variableValues.clone();
+        claimVariables
+                .packetGroupVariables()
+                .forEach(i ->
+                        assignment[i] =
+                                ((PacketGroup) variableValues[i])
+                                        .toModelCollection(isInFlight, reversesOrder));
         return assignment;
     }
 
-    private Formula noWitnessCondition(Axis candidates) {
-        if (header.evaluate(() -> chooseWitness(List.of()).isPresent(), true)) {
-            throw header.unsupported(
+    private Formula noWitnessCondition(VariableRange candidateRange) {
+        if (claimVariables.evaluateOrElse(() -> chooseWitness(List.of()).isPresent(), true)) {
+            throw claimVariables.unsupportedClaimError(
                     "fails or returns a witness when there is no candidate",
                     "Return Optional.empty() in that case");
         }
         var acceptedWitnesses = new BitSet();
-        for (int index = 0; index < candidates.size(); index++) {
-            var candidate = candidates.values().get(index);
+        for (int valueIndex = 0; valueIndex < candidateRange.size(); valueIndex++) {
+            var candidateWitness = candidateRange.values().get(valueIndex);
             var chosenWitness =
-                    header.evaluate(() -> chooseWitness(List.of(candidate)), Optional.empty());
+                    claimVariables.evaluateOrElse(
+                            () -> chooseWitness(List.of(candidateWitness)), Optional.empty());
             if (chosenWitness.isPresent()
-                    && !(chosenWitness.get().equals(candidate) && accepts(candidate))) {
-                throw header.unsupported(
+                    && !(chosenWitness.get().equals(candidateWitness)
+                            && acceptsWitness(candidateWitness))) {
+                throw claimVariables.unsupportedClaimError(
                         "can choose a witness that it does not accept",
                         "Return only candidates that satisfy accepts()");
             }
-            acceptedWitnesses.set(index, chosenWitness.isPresent());
+            acceptedWitnesses.set(valueIndex, chosenWitness.isPresent());
         }
-        return Formula.not(candidates.any(acceptedWitnesses));
+        return Formula.not(candidateRange.containsAnyOf(acceptedWitnesses));
     }
 
     @SuppressWarnings("unchecked")
     private Witnessed<Object> witnessedClaim() {
-        return (Witnessed<Object>) header.claim(values);
+        return (Witnessed<Object>) claimVariables.instantiateClaim(variableValues);
     }
 
     private Optional<Object> chooseWitness(List<Object> candidates) {
         return witnessedClaim().witness(candidates);
     }
 
-    private boolean accepts(Object candidate) {
-        return header.evaluate(() -> witnessedClaim().accepts(candidate), false);
+    private boolean acceptsWitness(Object candidateWitness) {
+        return claimVariables.evaluateOrElse(
+                () -> witnessedClaim().accepts(candidateWitness), false);
     }
 }

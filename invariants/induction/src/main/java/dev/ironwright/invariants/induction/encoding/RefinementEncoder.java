@@ -4,13 +4,13 @@ import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.claims.refinement.AllowedSteps;
 import dev.ironwright.invariants.claims.refinement.BoundedSpecification;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -32,11 +32,12 @@ import java.util.stream.IntStream;
 public final class RefinementEncoder {
     private static final int MAX_ASSIGNMENTS = 100_000;
 
-    private final ClaimHeader header;
+    private final ClaimVariables claimVariables;
     private final Map<Object, List<Formula>> statesByAbstraction = new LinkedHashMap<>();
     private final Map<Source, List<Formula>> statesBySource = new LinkedHashMap<>();
-    private final Map<SuccessorKey, Set<Object>> successors = new HashMap<>();
-    private final Map<BoundedSpecification, Stepper> specificationSteppers = new HashMap<>();
+    private final Map<SuccessorKey, Set<Object>> abstractSuccessorCache = new HashMap<>();
+    private final Map<BoundedSpecification, SuccessorGenerator> specificationSteppers =
+            new HashMap<>();
 
     /// The results of the refinement's methods in the state before a step.
     ///
@@ -45,25 +46,32 @@ public final class RefinementEncoder {
 
     private record SuccessorKey(BoundedSpecification specification, Object abstractState) {}
 
-    private RefinementEncoder(StateSpace space, ClaimType type) {
-        header = new ClaimHeader(space, type);
-        if (!header.groups().isEmpty()) {
-            throw header.unsupported("abstracts from a set of packets", "Verify it with check");
+    private RefinementEncoder(StateSpace stateSpace, ClaimType claimType) {
+        claimVariables = new ClaimVariables(stateSpace, claimType);
+        if (!claimVariables.packetGroupVariables().isEmpty()) {
+            throw claimVariables.unsupportedClaimError(
+                    "abstracts from a set of packets", "Verify it with check");
         }
         double assignmentCount =
-                header.axes().stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
+                claimVariables.variableRanges().stream()
+                        .mapToDouble(VariableRange::size)
+                        .reduce(1, (a, b) -> a * b);
         if (assignmentCount > MAX_ASSIGNMENTS) {
             throw new InductionException(
                     "refinement %s reads %,.0f combinations of values, but the limit is %,d. %s"
                             .formatted(
-                                    type.name(), assignmentCount, MAX_ASSIGNMENTS, space.advice()));
+                                    claimType.name(),
+                                    assignmentCount,
+                                    MAX_ASSIGNMENTS,
+                                    stateSpace.sizeReductionAdvice()));
         }
-        for (var axis : header.axes()) {
-            long slotCount = axis.facts().stream().map(space::slotOf).distinct().count();
-            if (axis.facts().isEmpty()
-                    ? axis.size() != 1
-                    : slotCount != 1 || space.slotOf(axis.fact(0)) < 0) {
-                throw header.unsupported(
+        for (var variableRange : claimVariables.variableRanges()) {
+            long slotCount =
+                    variableRange.factIds().stream().map(stateSpace::slotOf).distinct().count();
+            if (variableRange.factIds().isEmpty()
+                    ? variableRange.size() != 1
+                    : slotCount != 1 || stateSpace.slotOf(variableRange.factIdAt(0)) < 0) {
+                throw claimVariables.unsupportedClaimError(
                         "has several abstractions for one state", "Use Hosts<…> as its component");
             }
         }
@@ -72,52 +80,59 @@ public final class RefinementEncoder {
     /// Returns the condition that a step violates a refinement.
     ///
     /// @throws InductionException if the refinement is unsupported or too large
-    public static Formula violation(StateSpace space, ClaimType type) {
-        return new RefinementEncoder(space, type).encode();
+    public static Formula encodeViolation(StateSpace stateSpace, ClaimType claimType) {
+        return new RefinementEncoder(stateSpace, claimType).encode();
     }
 
     private Formula encode() {
-        var ranges =
-                header.axes().stream()
-                        .map(axis -> IntStream.range(0, axis.size()).boxed().toList())
+        var valueIndexRanges =
+                claimVariables.variableRanges().stream()
+                        .map(variableRange ->
+                                IntStream.range(0, variableRange.size()).boxed().toList())
                         .toList();
-        Lists.cartesianProduct(ranges).forEach(this::addAssignment);
-        var states = new LinkedHashMap<Object, Formula>();
-        statesByAbstraction.forEach(
-                (value, concreteStates) -> states.put(value, Formula.or(concreteStates)));
+        Lists.cartesianProduct(valueIndexRanges).forEach(this::addAssignment);
+        var conditionByAbstraction = new LinkedHashMap<Object, Formula>();
+        statesByAbstraction.forEach((abstractState, concreteStates) ->
+                conditionByAbstraction.put(abstractState, Formula.or(concreteStates)));
         var violations = new ArrayList<Formula>();
         statesBySource.forEach((source, concreteStates) -> {
-            var before = Formula.or(concreteStates);
+            var sourceCondition = Formula.or(concreteStates);
             var allowedNextStates =
                     reachable(source).stream()
-                            .map(next -> states.getOrDefault(next, Formula.FALSE))
+                            .map(nextAbstractState ->
+                                    conditionByAbstraction.getOrDefault(
+                                            nextAbstractState, Formula.FALSE))
                             .toList();
             violations.add(
-                    Formula.and(before, Formula.next(Formula.not(Formula.or(allowedNextStates)))));
+                    Formula.and(
+                            sourceCondition,
+                            Formula.inNextState(Formula.not(Formula.or(allowedNextStates)))));
         });
         return Formula.or(violations);
     }
 
-    private void addAssignment(List<Integer> indices) {
-        var values = new Object[indices.size()];
-        var facts = new ArrayList<Formula>();
-        for (int i = 0; i < values.length; i++) {
-            var axis = header.axes().get(i);
-            int fact = axis.fact(indices.get(i));
-            values[i] = axis.values().get(indices.get(i));
-            facts.add(fact < 0 ? Formula.TRUE : Formula.fact(fact));
+    private void addAssignment(List<Integer> valueIndexes) {
+        var variableValues = new Object[valueIndexes.size()];
+        var factConditions = new ArrayList<Formula>();
+        for (int i = 0; i < variableValues.length; i++) {
+            var variableRange = claimVariables.variableRanges().get(i);
+            int factId = variableRange.factIdAt(valueIndexes.get(i));
+            variableValues[i] = variableRange.values().get(valueIndexes.get(i));
+            factConditions.add(factId < 0 ? Formula.TRUE : Formula.ofFact(factId));
         }
         // If the abstraction throws, every step to or from the state is a violation.
-        Supplier<Refinement<?>> claim = () -> (Refinement<?>) header.claim(values);
-        Object value =
-                header.<Object>evaluate(
+        Supplier<Refinement<?>> claim =
+                () -> (Refinement<?>) claimVariables.instantiateClaim(variableValues);
+        Object abstractState =
+                claimVariables.<Object>evaluateOrElse(
                         () -> Objects.requireNonNull(claim.get().abstraction()), this);
         Optional<AllowedSteps> allowedSteps =
-                header.evaluate(() -> Optional.of(allowedSteps(claim.get())), Optional.empty());
-        var state = Formula.and(facts);
-        statesByAbstraction.computeIfAbsent(value, _ -> new ArrayList<>()).add(state);
+                claimVariables.evaluateOrElse(
+                        () -> Optional.of(allowedSteps(claim.get())), Optional.empty());
+        var state = Formula.and(factConditions);
+        statesByAbstraction.computeIfAbsent(abstractState, _ -> new ArrayList<>()).add(state);
         statesBySource
-                .computeIfAbsent(new Source(value, allowedSteps), _ -> new ArrayList<>())
+                .computeIfAbsent(new Source(abstractState, allowedSteps), _ -> new ArrayList<>())
                 .add(state);
     }
 
@@ -138,10 +153,10 @@ public final class RefinementEncoder {
                 for (var value : List.copyOf(reachedStates)) {
                     hasGrown |=
                             reachedStates.addAll(
-                                    successors.computeIfAbsent(
+                                    abstractSuccessorCache.computeIfAbsent(
                                             new SuccessorKey(specification, value),
                                             _ ->
-                                                    header.evaluate(
+                                                    claimVariables.evaluateOrElse(
                                                             () -> successors(value, specification),
                                                             Set.of())));
                 }

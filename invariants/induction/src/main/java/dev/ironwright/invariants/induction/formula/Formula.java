@@ -19,15 +19,15 @@ public final class Formula {
     private static final Interner<Formula> INTERNER = Interners.newWeakInterner();
     private static final BitSet NO_FACTS = new BitSet();
 
-    public static final Formula TRUE = make(Operator.AND, List.of());
-    public static final Formula FALSE = make(Operator.OR, List.of());
+    public static final Formula TRUE = intern(Operator.AND, List.of());
+    public static final Formula FALSE = intern(Operator.OR, List.of());
 
     /// The step throws an exception, or its result is outside the domains.
-    public static final Formula ESCAPES = make(Operator.ESCAPES, List.of());
+    public static final Formula LEAVES_DOMAINS = intern(Operator.ESCAPES, List.of());
 
     private final Operator operator;
     private final List<Formula> operands;
-    private final BitSet facts;
+    private final BitSet factIds;
     private final int hash;
 
     /// The kind of a formula.
@@ -42,14 +42,16 @@ public final class Formula {
         ESCAPES
     }
 
-    private Formula(Operator operator, List<Formula> operands, BitSet facts) {
+    private Formula(Operator operator, List<Formula> operands, BitSet factIds) {
         this.operator = operator;
         this.operands = operands;
-        this.facts = facts;
-        hash = Integer.rotateLeft(0x9E3779B1 * Objects.hash(operator.name(), operands, facts), 15);
+        this.factIds = factIds;
+        hash =
+                Integer.rotateLeft(
+                        0x9E3779B1 * Objects.hash(operator.name(), operands, factIds), 15);
     }
 
-    private static Formula make(Operator operator, List<Formula> operands) {
+    private static Formula intern(Operator operator, List<Formula> operands) {
         return INTERNER.intern(new Formula(operator, operands, NO_FACTS));
     }
 
@@ -57,16 +59,16 @@ public final class Formula {
         return value ? TRUE : FALSE;
     }
 
-    public static Formula fact(int id) {
-        var singleton = new BitSet();
-        singleton.set(id);
-        return any(singleton);
+    public static Formula ofFact(int factId) {
+        var singleFactSet = new BitSet();
+        singleFactSet.set(factId);
+        return anyFactOf(singleFactSet);
     }
 
-    public static Formula any(BitSet facts) {
-        return facts.isEmpty()
+    public static Formula anyFactOf(BitSet factIds) {
+        return factIds.isEmpty()
                 ? FALSE
-                : INTERNER.intern(new Formula(Operator.ANY, List.of(), (BitSet) facts.clone()));
+                : INTERNER.intern(new Formula(Operator.ANY, List.of(), (BitSet) factIds.clone()));
     }
 
     public static Formula not(Formula operand) {
@@ -75,15 +77,15 @@ public final class Formula {
         }
         return operand.operator == Operator.NOT
                 ? operand.operands.getFirst()
-                : make(Operator.NOT, List.of(operand));
+                : intern(Operator.NOT, List.of(operand));
     }
 
-    public static Formula next(Formula operand) {
-        return operand == FALSE ? FALSE : make(Operator.NEXT, List.of(operand));
+    public static Formula inNextState(Formula operand) {
+        return operand == FALSE ? FALSE : intern(Operator.NEXT, List.of(operand));
     }
 
-    public static Formula and(Formula one, Formula other) {
-        return and(List.of(one, other));
+    public static Formula and(Formula leftOperand, Formula rightOperand) {
+        return and(List.of(leftOperand, rightOperand));
     }
 
     public static Formula and(List<Formula> operands) {
@@ -106,30 +108,37 @@ public final class Formula {
         remainingOperands.remove(identityElement);
         return remainingOperands.size() == 1
                 ? remainingOperands.getFirst()
-                : make(operator, List.copyOf(remainingOperands));
+                : intern(operator, List.copyOf(remainingOperands));
     }
 
     /// Converts a truth table to a decision diagram.
     ///
     /// @param trueRows the true rows; bit `i` of a row's number is the value of fact
-    ///   `inputs[i]`
-    public static Formula table(ImmutableIntArray inputs, BitSet trueRows) {
-        return table(inputs, trueRows, inputs.length(), 0);
+    ///   `inputFactIds[i]`
+    public static Formula fromTruthTable(ImmutableIntArray inputFactIds, BitSet trueRows) {
+        return fromTruthTable(inputFactIds, trueRows, inputFactIds.length(), 0);
     }
 
-    private static Formula table(
-            ImmutableIntArray inputs, BitSet trueRows, int inputCount, int firstRow) {
-        int end = firstRow + (1 << inputCount);
-        int firstTrue = trueRows.nextSetBit(firstRow);
-        if (firstTrue < 0 || firstTrue >= end || trueRows.nextClearBit(firstRow) >= end) {
-            return of(firstTrue == firstRow);
+    private static Formula fromTruthTable(
+            ImmutableIntArray inputFactIds, BitSet trueRows, int inputCount, int firstRow) {
+        int endRow = firstRow + (1 << inputCount);
+        int firstTrueRow = trueRows.nextSetBit(firstRow);
+        if (firstTrueRow < 0
+                || firstTrueRow >= endRow
+                || trueRows.nextClearBit(firstRow) >= endRow) {
+            return of(firstTrueRow == firstRow);
         }
-        var ifFalse = table(inputs, trueRows, inputCount - 1, firstRow);
-        var ifTrue = table(inputs, trueRows, inputCount - 1, firstRow + (1 << (inputCount - 1)));
-        var input = fact(inputs.get(inputCount - 1));
-        return ifFalse == ifTrue
-                ? ifFalse
-                : or(List.of(and(input, ifTrue), and(not(input), ifFalse)));
+        var falseBranch = fromTruthTable(inputFactIds, trueRows, inputCount - 1, firstRow);
+        var trueBranch =
+                fromTruthTable(
+                        inputFactIds, trueRows, inputCount - 1, firstRow + (1 << (inputCount - 1)));
+        var inputCondition = ofFact(inputFactIds.get(inputCount - 1));
+        return falseBranch == trueBranch
+                ? falseBranch
+                : or(
+                        List.of(
+                                and(inputCondition, trueBranch),
+                                and(not(inputCondition), falseBranch)));
     }
 
     public Operator operator() {
@@ -141,8 +150,8 @@ public final class Formula {
     }
 
     /// Returns the facts of an [Operator#ANY] formula in ascending order.
-    public IntStream facts() {
-        return facts.stream();
+    public IntStream factIds() {
+        return factIds.stream();
     }
 
     public boolean isFalse() {
@@ -150,27 +159,28 @@ public final class Formula {
     }
 
     /// Evaluates a condition on one state.
-    public boolean holds(BitSet state) {
-        return holds(state, null);
+    public boolean holds(BitSet stateFacts) {
+        return holds(stateFacts, null);
     }
 
     /// Evaluates a condition on a step.
     ///
-    /// @param after the successor state; null if the step leaves the domains
-    public boolean holds(BitSet before, @Nullable BitSet after) {
+    /// @param factsAfter the successor state; null if the step leaves the domains
+    public boolean holds(BitSet factsBefore, @Nullable BitSet factsAfter) {
         return switch (operator) {
-            case ANY -> facts.intersects(before);
-            case NOT -> !operands.getFirst().holds(before, after);
-            case AND -> !hasOperand(false, before, after);
-            case OR -> hasOperand(true, before, after);
-            case NEXT -> after != null && operands.getFirst().holds(after);
-            case ESCAPES -> after == null;
+            case ANY -> factIds.intersects(factsBefore);
+            case NOT -> !operands.getFirst().holds(factsBefore, factsAfter);
+            case AND -> !hasOperandWithValue(false, factsBefore, factsAfter);
+            case OR -> hasOperandWithValue(true, factsBefore, factsAfter);
+            case NEXT -> factsAfter != null && operands.getFirst().holds(factsAfter);
+            case ESCAPES -> factsAfter == null;
         };
     }
 
-    private boolean hasOperand(boolean value, BitSet before, @Nullable BitSet after) {
+    private boolean hasOperandWithValue(
+            boolean truthValue, BitSet factsBefore, @Nullable BitSet factsAfter) {
         for (var operand : operands) {
-            if (operand.holds(before, after) == value) {
+            if (operand.holds(factsBefore, factsAfter) == truthValue) {
                 return true;
             }
         }
@@ -180,11 +190,11 @@ public final class Formula {
     @Override
     public boolean equals(@Nullable Object other) {
         return other == this
-                || other instanceof Formula that
-                        && hash == that.hash
-                        && operator == that.operator
-                        && operands.equals(that.operands)
-                        && facts.equals(that.facts);
+                || other instanceof Formula otherFormula
+                        && hash == otherFormula.hash
+                        && operator == otherFormula.operator
+                        && operands.equals(otherFormula.operands)
+                        && factIds.equals(otherFormula.factIds);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/// Propositional formulas over the facts of a state. See [Formula] and [Facts].
+/// Propositional formulas over the facts of a state. See [Formula] and [FactTable].
 @NullMarked
 package dev.ironwright.invariants.induction.formula;
 

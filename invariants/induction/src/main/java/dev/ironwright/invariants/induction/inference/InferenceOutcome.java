@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.inference;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.Instance;
@@ -15,69 +15,82 @@ public sealed interface InferenceOutcome {
 
     /// The properties and the lemmas together are inductive.
     ///
-    /// @param needs for each property and lemma, the others from which its preservation follows
-    /// @param singleCopies the messages of which the lemmas imply at most one copy in flight
+    /// @param dependencies for each property and lemma, the others from which its preservation
+    ///     follows
+    /// @param singleCopyMessages the messages of which the lemmas imply at most one copy in flight
     /// @param domains the derived and restricted domains at the requested bounds
     record Inductive(
             List<InferredLemma> lemmas,
-            Map<String, List<String>> needs,
-            List<String> singleCopies,
+            Map<String, List<String>> dependencies,
+            List<String> singleCopyMessages,
             List<FieldDomain> domains,
             Evidence evidence)
             implements InferenceOutcome {}
 
     /// A lemma as Java source.
     ///
-    /// @param excludes a counterexample to induction that exists without this lemma
-    record InferredLemma(String name, String comment, String source, Optional<Breach> excludes) {}
+    /// @param excludedCounterexample a counterexample to induction that exists without this lemma
+    record InferredLemma(
+            String name,
+            String comment,
+            String javaSource,
+            Optional<InductionCounterexample> excludedCounterexample) {}
 
     /// A step from a state that satisfies the invariants to one that does not.
     ///
-    /// @param lemma the meaning of the claim, if it is a lemma that had to be withdrawn
-    /// @param escape how the step leaves the domains; then the trace has only the first state
-    record Breach(
+    /// @param lemmaDescription the meaning of the claim, if it is a lemma that had to be withdrawn
+    /// @param domainViolation how the step leaves the domains; then the trace has only the first
+    ///     state
+    record InductionCounterexample(
             Instance instance,
-            String claim,
-            Optional<String> lemma,
-            String action,
+            String claimName,
+            Optional<String> lemmaDescription,
+            String actionName,
             Trace trace,
-            Optional<String> escape) {}
+            Optional<String> domainViolation) {}
 
     /// The instances on which the result rests.
     ///
-    /// @param inductive the instances for which the solver showed inductiveness
-    /// @param learned the instances whose states the lemmas were fitted to
-    /// @param validated the instances that were explored only afterwards
-    /// @param refuted an instance for which no inductive lemmas were found, although it seems safe
-    /// @param minimal whether pruning finished, so that no lemma can be removed
+    /// @param inductiveInstances the instances for which the solver showed inductiveness
+    /// @param trainingExplorations the instances whose states the lemmas were fitted to
+    /// @param validationExplorations the instances that were explored only afterwards
+    /// @param refutedInstance an instance for which no inductive lemmas were found, although it
+    ///     seems safe
+    /// @param isMinimal whether pruning finished, so that no lemma can be removed
     record Evidence(
-            List<Instance> inductive,
-            List<Exploration> learned,
-            List<Exploration> validated,
-            Optional<Instance> refuted,
-            boolean minimal) {}
+            List<Instance> inductiveInstances,
+            List<Exploration> trainingExplorations,
+            List<Exploration> validationExplorations,
+            Optional<Instance> refutedInstance,
+            boolean isMinimal) {}
 
     /// The explored states of one instance.
     ///
-    /// @param complete whether these are all reachable states
-    /// @param violated the properties and lemmas that are false in one of them
-    record Exploration(Instance instance, int states, boolean complete, List<String> violated) {}
+    /// @param isComplete whether these are all reachable states
+    /// @param violatedClaims the properties and lemmas that are false in one of them
+    record Exploration(
+            Instance instance, int stateCount, boolean isComplete, List<String> violatedClaims) {}
 
     /// A reachable state violates a property.
-    record Violated(String property, Claim tuple, Trace trace) implements InferenceOutcome {}
+    record Violated(String property, Claim claimInstance, Trace trace)
+            implements InferenceOutcome {}
 
     /// No invariant of the supported form was found, although no violation was found either.
     ///
-    /// @param breach the counterexample to induction that no lemma excludes
-    /// @param reach the result of the search for a violation
-    /// @param unsafe the nearby instances in which a property is violated
-    record NoInvariant(Breach breach, Reach reach, List<Exploration> unsafe)
+    /// @param counterexample the counterexample to induction that no lemma excludes
+    /// @param reachability the result of the search for a violation
+    /// @param unsafeInstances the nearby instances in which a property is violated
+    record NoInvariant(
+            InductionCounterexample counterexample,
+            ReachabilityResult reachability,
+            List<Exploration> unsafeInstances)
             implements InferenceOutcome {}
 
     /// The inference did not finish.
     ///
-    /// @param breach the counterexample that a simpler form of lemmas could not exclude
-    record Unknown(String why, Optional<Breach> breach) implements InferenceOutcome {}
+    /// @param counterexample the counterexample that a simpler form of lemmas could not exclude
+    record Unknown(String reason, Optional<InductionCounterexample> counterexample)
+            implements InferenceOutcome {}
 
     /// Returns the verdict in reports.
     default String verdict() {

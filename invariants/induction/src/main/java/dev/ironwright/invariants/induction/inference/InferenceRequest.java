@@ -9,13 +9,16 @@ import java.util.function.Predicate;
 
 /// The inputs of an inference.
 ///
-/// @param properties the names of the invariants to make inductive
-/// @param plan the options of the search for violations
-/// @param imported tests whether the protocol's source file imports a type of the modelling API
+/// @param propertyNames the names of the invariants to make inductive
+/// @param searchPlan the options of the search for violations
+/// @param isImported tests whether the protocol's source file imports a type of the modelling API
 public record InferenceRequest(
-        List<String> properties, InductionLimits limits, Plan plan, Predicate<Class<?>> imported) {
+        List<String> propertyNames,
+        InductionLimits limits,
+        Plan searchPlan,
+        Predicate<Class<?>> isImported) {
 
     public InferenceRequest {
-        properties = List.copyOf(new LinkedHashSet<>(properties));
+        propertyNames = List.copyOf(new LinkedHashSet<>(propertyNames));
     }
 }

@@ -6,10 +6,10 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.lemma.Lemma;
-import dev.ironwright.invariants.induction.moves.Escape;
+import dev.ironwright.invariants.induction.moves.DomainViolation;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
-import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.invariants.induction.solver.SolverQuery;
 import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.protocols.model.Instance;
 
@@ -30,8 +30,8 @@ final class Prover {
     private final Instance instance;
     private final ObservedValues observedValues;
     private final InductionLimits limits;
-    private final List<String> properties;
-    private final Map<Goal, List<Set<Lemma>>> proofs = new HashMap<>();
+    private final List<String> propertyNames;
+    private final Map<ProofGoal, List<Set<Lemma>>> proofsByGoal = new HashMap<>();
     private InductionProblem problem;
     private int wideningCount;
 
@@ -40,21 +40,21 @@ final class Prover {
             InductionProblem problem,
             ObservedValues observedValues,
             InductionLimits limits,
-            List<String> properties) {
+            List<String> propertyNames) {
         this.observedValues = observedValues;
         this.limits = limits;
-        this.properties = properties;
+        this.propertyNames = propertyNames;
         this.problem = requireSupportedProperties(problem);
         instance = problem.space().instance();
     }
 
-    private InductionProblem requireSupportedProperties(InductionProblem candidate) {
-        for (var name : properties) {
-            if (candidate.violation(name).isEmpty()) {
-                throw new InductionException(candidate.refusal(name));
+    private InductionProblem requireSupportedProperties(InductionProblem candidateProblem) {
+        for (var name : propertyNames) {
+            if (candidateProblem.violationFormula(name).isEmpty()) {
+                throw new InductionException(candidateProblem.unsupportedReason(name));
             }
         }
-        return candidate;
+        return candidateProblem;
     }
 
     InductionProblem problem() {
@@ -62,76 +62,85 @@ final class Prover {
     }
 
     /// Returns the goals that must be preserved whatever the lemmas are.
-    List<Goal> roots() {
-        return Stream.<Goal>concat(
-                        properties.stream().map(Goal.Property::new), Stream.of(new Goal.Types()))
+    List<ProofGoal> rootGoals() {
+        return Stream.<ProofGoal>concat(
+                        propertyNames.stream().map(ProofGoal.Property::new),
+                        Stream.of(new ProofGoal.TypeCorrectness()))
                 .toList();
     }
 
-    Formula violation(Goal goal) {
+    Formula violationFormula(ProofGoal goal) {
         return switch (goal) {
-            case Goal.Property(var name) -> problem.violation(name).orElseThrow();
-            case Goal.Helper(var lemma) -> lemma.violation(problem.space());
-            case Goal.Types _ -> Formula.ESCAPES;
+            case ProofGoal.Property(var name) -> problem.violationFormula(name).orElseThrow();
+            case ProofGoal.HelperLemma(var lemma) -> lemma.violationFormula(problem.space());
+            case ProofGoal.TypeCorrectness _ -> Formula.LEAVES_DOMAINS;
         };
     }
 
-    Query query(Goal goal, Collection<Lemma> lemmas) {
-        var assumedFalse = new ArrayList<>(problem.constraints());
-        properties.forEach(name -> assumedFalse.add(violation(new Goal.Property(name))));
-        lemmas.forEach(lemma -> assumedFalse.add(lemma.violation(problem.space())));
-        var violation = violation(goal);
-        return problem.step(
-                assumedFalse, goal instanceof Goal.Types ? violation : Formula.next(violation));
+    SolverQuery inductionQuery(ProofGoal goal, Collection<Lemma> lemmas) {
+        var excludedFormulas = new ArrayList<>(problem.constraintViolations());
+        propertyNames.forEach(
+                name -> excludedFormulas.add(violationFormula(new ProofGoal.Property(name))));
+        lemmas.forEach(lemma -> excludedFormulas.add(lemma.violationFormula(problem.space())));
+        var violation = violationFormula(goal);
+        return problem.stepQuery(
+                excludedFormulas,
+                goal instanceof ProofGoal.TypeCorrectness
+                        ? violation
+                        : Formula.inNextState(violation));
     }
 
     /// Returns the lemmas of a known proof that uses only the given ones.
-    Optional<Set<Lemma>> proof(Goal goal, Set<Lemma> lemmas) {
-        return proofs.getOrDefault(goal, List.of()).reversed().stream()
+    Optional<Set<Lemma>> cachedProof(ProofGoal goal, Set<Lemma> lemmas) {
+        return proofsByGoal.getOrDefault(goal, List.of()).reversed().stream()
                 .filter(lemmas::containsAll)
                 .findFirst();
     }
 
     /// Returns a simplified step that breaks a goal although the properties and lemmas hold before.
-    Optional<FactStep> counterexample(Goal goal, Set<Lemma> lemmas) {
-        if (proof(goal, lemmas).isPresent()) {
+    Optional<FactStep> findCounterexample(ProofGoal goal, Set<Lemma> lemmas) {
+        if (cachedProof(goal, lemmas).isPresent()) {
             return Optional.empty();
         }
         var query =
-                query(goal, lemmas.stream().sorted(Comparator.comparingInt(Lemma::cost)).toList());
+                inductionQuery(
+                        goal,
+                        lemmas.stream().sorted(Comparator.comparingInt(Lemma::cost)).toList());
         return switch (problem.solver().solve(query)) {
-            case SolverResult.Found(var step) ->
-                    Optional.of(problem.solver().simplify(query, step));
-            case SolverResult.Impossible(var unsatCore) -> {
-                var formulas = new HashSet<>(unsatCore);
+            case SolverResult.Satisfiable(var step) ->
+                    Optional.of(problem.solver().simplifySolution(query, step));
+            case SolverResult.Unsatisfiable(var unsatCore) -> {
+                var coreFormulas = new HashSet<>(unsatCore);
                 var usedLemmas = new LinkedHashSet<>(lemmas);
-                usedLemmas.removeIf(lemma -> !formulas.remove(lemma.violation(problem.space())));
-                proofs.computeIfAbsent(goal, _ -> new ArrayList<>()).add(usedLemmas);
+                usedLemmas.removeIf(
+                        lemma -> !coreFormulas.remove(lemma.violationFormula(problem.space())));
+                proofsByGoal.computeIfAbsent(goal, _ -> new ArrayList<>()).add(usedLemmas);
                 yield Optional.empty();
             }
         };
     }
 
     void forgetProofs() {
-        proofs.clear();
+        proofsByGoal.clear();
     }
 
-    int widenings() {
+    int wideningCount() {
         return wideningCount;
     }
 
     /// Enlarges the derived domains by the values that steps produce.
     ///
     /// @return false if there are none, or if the domains would become too large
-    boolean widen(Set<Lemma> lemmas) {
+    boolean widenDomains(Set<Lemma> lemmas) {
         wideningCount++;
-        if (!problem.widen(query(new Goal.Types(), lemmas).excluded())) {
+        if (!problem.widenDomains(
+                inductionQuery(new ProofGoal.TypeCorrectness(), lemmas).excludedFormulas())) {
             return false;
         }
         try {
             problem =
                     requireSupportedProperties(
-                            InductionProblem.fitting(instance, observedValues, limits));
+                            InductionProblem.withLargestDomains(instance, observedValues, limits));
         } catch (InductionException _) {
             return false;
         }
@@ -139,13 +148,14 @@ final class Prover {
         return true;
     }
 
-    InferenceOutcome.Breach breach(String claim, Optional<String> lemma, FactStep step) {
-        return new InferenceOutcome.Breach(
+    InferenceOutcome.InductionCounterexample toCounterexample(
+            String claimName, Optional<String> lemmaDescription, FactStep step) {
+        return new InferenceOutcome.InductionCounterexample(
                 instance,
-                claim,
-                lemma,
-                step.action().orElseThrow(),
-                new CounterexampleReplayer(problem.space()).trace(step),
-                step.escape().map(Escape::description));
+                claimName,
+                lemmaDescription,
+                step.actionName().orElseThrow(),
+                new CounterexampleReplayer(problem.space()).toTrace(step),
+                step.domainViolation().map(DomainViolation::description));
     }
 }

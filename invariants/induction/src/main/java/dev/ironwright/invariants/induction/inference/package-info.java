@@ -1,4 +1,4 @@
-/// Infers lemmas that make properties inductive. See [Inferrer].
+/// Infers lemmas that make properties inductive. See [InvariantInferrer].
 @NullMarked
 package dev.ironwright.invariants.induction.inference;
 

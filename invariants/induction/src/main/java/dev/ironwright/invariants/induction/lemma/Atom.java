@@ -2,27 +2,32 @@ package dev.ironwright.invariants.induction.lemma;
 
 /// A comparison that a lemma can require to be true or false.
 ///
-/// @param test a Boolean term
-/// @param opposite the negation of the test where it is defined
-/// @param expected the value of the test that makes the atom true
+/// @param testTerm a Boolean term
+/// @param negatedText the negation of the test where it is defined
+/// @param expectedValue the value of the test that makes the atom true
 /// @param costIfTrue the reluctance to use the atom positively; narrow conditions cost more,
 ///   because a lemma that excludes more states is more useful
-record Atom(Term test, Term.Text opposite, boolean expected, int costIfTrue, int costIfFalse) {
+record Atom(
+        Term testTerm,
+        Term.ExpressionText negatedText,
+        boolean expectedValue,
+        int costIfTrue,
+        int costIfFalse) {
 
-    boolean holds(Binding binding) {
-        return test.value(binding) instanceof Boolean value && value == expected;
+    boolean holds(VariableBinding binding) {
+        return testTerm.evaluate(binding) instanceof Boolean value && value == expectedValue;
     }
 
     /// Returns the atom that is true where this one is defined and false.
     Atom complement() {
-        return new Atom(test, opposite, !expected, costIfFalse + 1, costIfTrue + 1);
+        return new Atom(testTerm, negatedText, !expectedValue, costIfFalse + 1, costIfTrue + 1);
     }
 
-    Term.Text text(boolean value) {
-        return value == expected ? test.text() : opposite;
+    Term.ExpressionText textFor(boolean truthValue) {
+        return truthValue == expectedValue ? testTerm.text() : negatedText;
     }
 
-    int cost(boolean value) {
-        return 2 * test.cost() + (value ? costIfTrue : costIfFalse);
+    int cost(boolean truthValue) {
+        return 2 * testTerm.cost() + (truthValue ? costIfTrue : costIfFalse);
     }
 }

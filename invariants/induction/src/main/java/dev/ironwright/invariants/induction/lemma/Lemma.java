@@ -1,9 +1,9 @@
 package dev.ironwright.invariants.induction.lemma;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
-import dev.ironwright.invariants.induction.formula.Axis;
-import dev.ironwright.invariants.induction.formula.Facts;
+import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.formula.VariableRange;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,27 +20,27 @@ import java.util.stream.IntStream;
 
 /// A candidate invariant: no tuple of components satisfies all of these literals.
 public final class Lemma {
-    private final Signature signature;
+    private final LemmaSignature signature;
     private final List<Literal> literals;
-    private final Map<Facts, Formula> violations = new HashMap<>();
+    private final Map<FactTable, Formula> violationFormulaCache = new HashMap<>();
 
     /// An atom with the value that it has in a violation.
-    record Literal(Atom atom, boolean value) {
-        boolean holds(Binding binding) {
-            return atom.holds(binding) == value;
+    record Literal(Atom atom, boolean truthValue) {
+        boolean holds(VariableBinding binding) {
+            return atom.holds(binding) == truthValue;
         }
 
-        int components() {
-            return atom.test().components();
+        int variableMask() {
+            return atom.testTerm().quantifiedVariableMask();
         }
     }
 
-    Lemma(Signature signature, List<Literal> literals) {
+    Lemma(LemmaSignature signature, List<Literal> literals) {
         this.signature = signature;
         this.literals = literals;
     }
 
-    Signature signature() {
+    LemmaSignature signature() {
         return signature;
     }
 
@@ -52,72 +52,75 @@ public final class Lemma {
     public int cost() {
         return 20 * signature.sorts().size()
                 + 10 * signature.elementNames().size()
-                + literals.stream().mapToInt(it -> 40 + it.atom.cost(it.value)).sum();
+                + literals.stream().mapToInt(it -> 40 + it.atom.cost(it.truthValue)).sum();
     }
 
     /// Returns the message class, if this is the built-in lemma that no packet with such a message
     /// is in flight twice. Induction establishes that lemma itself, so it is not printed.
-    public Optional<Class<?>> singleCopyOf() {
+    public Optional<Class<?>> singleCopyMessageType() {
         var sort = signature.sorts().getFirst();
-        return sort.kind() == Sort.Kind.COPY ? Optional.of(sort.type()) : Optional.empty();
+        return sort.kind() == VariableSort.Kind.COPY ? Optional.of(sort.type()) : Optional.empty();
     }
 
     /// Returns whether a helper method in this lemma has thrown an exception.
-    public boolean failed() {
-        return literals.stream().anyMatch(literal -> literal.atom.test().failed());
+    public boolean hasEvaluationError() {
+        return literals.stream().anyMatch(literal -> literal.atom.testTerm().hasEvaluationError());
     }
 
     /// Returns the condition that a state violates this lemma.
-    public Formula violation(Facts facts) {
-        return violations.computeIfAbsent(
+    public Formula violationFormula(FactTable facts) {
+        return violationFormulaCache.computeIfAbsent(
                 facts,
                 _ -> {
-                    signature.binding().set(Binding.BOUNDS, facts.instance().bounds());
+                    signature
+                            .binding()
+                            .set(VariableBinding.BOUNDS_VARIABLE_INDEX, facts.instance().bounds());
                     var axes = signature.axes(facts);
-                    var classes =
+                    var valueClassesByAxis =
                             IntStream.range(0, axes.size())
                                     .mapToObj(i -> equivalenceClasses(i, axes.get(i)))
                                     .toList();
-                    return violation(axes, classes, 0);
+                    return violationFormula(axes, valueClassesByAxis, 0);
                 });
     }
 
     /// Groups the values of one quantified variable into classes that the lemma cannot tell
     /// apart. Values are omitted if they falsify a literal that reads no other variable.
-    private Collection<BitSet> equivalenceClasses(int component, Axis axis) {
+    private Collection<BitSet> equivalenceClasses(int variableIndex, VariableRange axis) {
         var binding = signature.binding();
         var singleVariableLiterals = new ArrayList<Literal>();
         var sharedTerms = new LinkedHashSet<Term>();
         for (var literal : literals) {
-            if ((literal.components() & ~(1 << component)) == 0) {
+            if ((literal.variableMask() & ~(1 << variableIndex)) == 0) {
                 singleVariableLiterals.add(literal);
             } else {
-                literal.atom.test().collectSubtermsReading(component, sharedTerms);
+                literal.atom.testTerm().collectSubtermsReading(variableIndex, sharedTerms);
             }
         }
-        var classes = new LinkedHashMap<List<@Nullable Object>, BitSet>();
-        for (int index = 0; index < axis.size(); index++) {
-            binding.set(component, axis.values().get(index));
+        var classesByTermValues = new LinkedHashMap<List<@Nullable Object>, BitSet>();
+        for (int valueIndex = 0; valueIndex < axis.size(); valueIndex++) {
+            binding.set(variableIndex, axis.values().get(valueIndex));
             if (allHold(singleVariableLiterals)) {
-                var key = new ArrayList<@Nullable Object>();
-                sharedTerms.forEach(term -> key.add(term.value(binding)));
-                classes.computeIfAbsent(key, _ -> new BitSet()).set(index);
+                var termValues = new ArrayList<@Nullable Object>();
+                sharedTerms.forEach(term -> termValues.add(term.evaluate(binding)));
+                classesByTermValues.computeIfAbsent(termValues, _ -> new BitSet()).set(valueIndex);
             }
         }
-        return classes.values();
+        return classesByTermValues.values();
     }
 
     /// Returns whether all literals hold. Does not short-circuit, so that a helper method
     /// that throws is detected.
     private boolean allHold(List<Literal> selectedLiterals) {
-        boolean holds = true;
+        boolean allLiteralsHold = true;
         for (var literal : selectedLiterals) {
-            holds &= literal.holds(signature.binding());
+            allLiteralsHold &= literal.holds(signature.binding());
         }
-        return holds;
+        return allLiteralsHold;
     }
 
-    private Formula violation(List<Axis> axes, List<Collection<BitSet>> classes, int depth) {
+    private Formula violationFormula(
+            List<VariableRange> axes, List<Collection<BitSet>> valueClassesByAxis, int depth) {
         if (depth == axes.size()) {
             return Formula.TRUE;
         }
@@ -125,15 +128,15 @@ public final class Lemma {
         var fullyBoundLiterals =
                 literals.stream()
                         .filter(it ->
-                                it.components() >> depth == 1
-                                        && Integer.bitCount(it.components()) > 1)
+                                it.variableMask() >> depth == 1
+                                        && Integer.bitCount(it.variableMask()) > 1)
                         .toList();
         var valuesByCondition = new LinkedHashMap<Formula, BitSet>();
-        for (var valueClass : classes.get(depth)) {
+        for (var valueClass : valueClassesByAxis.get(depth)) {
             signature.binding().set(depth, axes.get(depth).values().get(valueClass.nextSetBit(0)));
             var remainingCondition =
                     allHold(fullyBoundLiterals)
-                            ? violation(axes, classes, depth + 1)
+                            ? violationFormula(axes, valueClassesByAxis, depth + 1)
                             : Formula.FALSE;
             if (!remainingCondition.isFalse()) {
                 valuesByCondition
@@ -146,6 +149,6 @@ public final class Lemma {
 
     @Override
     public String toString() {
-        return signature.names() + " " + new LemmaText(this).comment();
+        return signature.variableNames() + " " + new LemmaPrinter(this).englishSentence();
     }
 }

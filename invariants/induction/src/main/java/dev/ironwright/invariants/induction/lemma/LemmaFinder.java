@@ -3,8 +3,8 @@ package dev.ironwright.invariants.induction.lemma;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 
-import dev.ironwright.invariants.induction.formula.Facts;
-import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.formula.FactTable;
+import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
@@ -26,83 +26,98 @@ import java.util.stream.Stream;
 
 /// Finds a lemma that holds in all known states and excludes a given state.
 ///
-/// The known states are samples of reachable states, and states that were [assumed][#assume] to be
-/// reachable. Lemmas over fewer components are preferred, then those over the facts that matter,
-/// then those over fewer elements of collections, then shorter ones.
+/// The known states are samples of reachable states, and states that were
+/// [assumed][#assumeReachable] to be reachable. Lemmas over fewer components are preferred, then
+/// those over the facts that matter, then those over fewer elements of collections, then shorter
+/// ones.
 public final class LemmaFinder {
-    private final Traits traits;
-    private final Language language;
-    private final List<Sample> samples;
-    private final List<State> assumedStates = new ArrayList<>();
-    private final Map<List<Sort>, Signature> signatures = new HashMap<>();
-    private final Map<Sort, List<Sort>> elementSorts = new HashMap<>();
-    private final List<Sort> valueSorts;
+    private final ModelTraits traits;
+    private final LemmaLanguage language;
+    private final List<StateSample> samples;
+    private final List<AssumedState> assumedStates = new ArrayList<>();
+    private final Map<List<VariableSort>, LemmaSignature> signaturesBySorts = new HashMap<>();
+    private final Map<VariableSort, List<VariableSort>> elementSortsByFactSort = new HashMap<>();
+    private final List<VariableSort> valueSorts;
 
-    private record State(Facts facts, BitSet members) {}
+    private record AssumedState(FactTable facts, BitSet factIds) {}
 
     /// A fact of the state to exclude, or a value from the bounds.
-    private record Member(Sort sort, Object value, boolean essential) {}
+    private record CandidateValue(VariableSort sort, Object value, boolean isEssential) {}
 
-    /// @param domain the type-correct facts of an instance
-    public LemmaFinder(Facts domain, List<Sample> samples, JavaText javaText, Language language) {
+    /// @param domainFacts the type-correct facts of an instance
+    public LemmaFinder(
+            FactTable domainFacts,
+            List<StateSample> samples,
+            JavaSourceFormatter javaText,
+            LemmaLanguage language) {
         this.samples = new ArrayList<>(samples);
         this.language = language;
-        traits = new Traits(domain, samples, javaText);
-        valueSorts = hasCollections(domain) ? traits.valueSorts() : List.of();
+        traits = new ModelTraits(domainFacts, samples, javaText);
+        valueSorts = hasCollections(domainFacts) ? traits.valueSorts() : List.of();
     }
 
-    private static boolean hasCollections(Facts domain) {
-        return IntStream.range(0, domain.size())
-                .mapToObj(id -> Sort.of(domain.fact(id)).type())
+    private static boolean hasCollections(FactTable domainFacts) {
+        return IntStream.range(0, domainFacts.size())
+                .mapToObj(factId -> VariableSort.of(domainFacts.factAt(factId)).type())
                 .distinct()
                 .anyMatch(type -> hasCollections(type, 3));
     }
 
-    private static boolean hasCollections(Class<?> type, int depth) {
+    private static boolean hasCollections(Class<?> type, int remainingDepth) {
         return Collection.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
-                || depth > 0
+                || remainingDepth > 0
                         && type.isRecord()
                         && Records.components(type).stream()
-                                .anyMatch(each -> hasCollections(each.getType(), depth - 1));
+                                .anyMatch(component ->
+                                        hasCollections(component.getType(), remainingDepth - 1));
     }
 
-    public List<Sample> samples() {
+    public List<StateSample> samples() {
         return samples;
     }
 
-    public void learn(Sample sample) {
+    public void addSample(StateSample sample) {
         samples.add(sample);
     }
 
     /// Requires all further lemmas to hold in a state.
-    public void assume(Facts facts, BitSet state) {
-        assumedStates.add(new State(facts, state));
+    public void assumeReachable(FactTable facts, BitSet state) {
+        assumedStates.add(new AssumedState(facts, state));
     }
 
     /// Returns the simplest lemma that a state violates and no known state does.
     ///
-    /// @param essential the facts of the state that matter
-    public Optional<Lemma> excluding(Facts facts, BitSet state, BitSet essential) {
-        var members = new ArrayList<Member>();
-        state.stream().forEach(id -> addMembers(facts.fact(id), essential.get(id), members));
+    /// @param essentialFacts the facts of the state that matter
+    public Optional<Lemma> findLemmaExcluding(
+            FactTable facts, BitSet state, BitSet essentialFacts) {
+        var candidateValues = new ArrayList<CandidateValue>();
+        state.stream()
+                .forEach(factId ->
+                        addCandidateValues(
+                                facts.factAt(factId), essentialFacts.get(factId), candidateValues));
         for (var sort : valueSorts) {
-            sort.constants(facts.instance()).forEach(it -> members.add(new Member(sort, it, true)));
+            sort.parameterValues(facts.instance())
+                    .forEach(it -> candidateValues.add(new CandidateValue(sort, it, true)));
         }
-        members.removeIf(member -> !traits.isReadable(member.sort));
-        members.sort(Comparator.comparing(Member::sort, Sort.ORDER));
-        for (int size = 1; size <= language.components(); size++) {
-            var assignmentsByPreference = new TreeMap<Long, List<List<Member>>>();
-            for (var assignment : candidateAssignments(members, size)) {
+        candidateValues.removeIf(candidateValue -> !traits.isReadableByClaims(candidateValue.sort));
+        candidateValues.sort(
+                Comparator.comparing(CandidateValue::sort, VariableSort.CANONICAL_ORDER));
+        for (int variableCount = 1; variableCount <= language.maxVariables(); variableCount++) {
+            var assignmentsByPreference = new TreeMap<Long, List<List<CandidateValue>>>();
+            for (var assignment : candidateAssignments(candidateValues, variableCount)) {
                 long inessentialCount =
-                        assignment.stream().filter(member -> !member.essential).count();
+                        assignment.stream()
+                                .filter(candidateValue -> !candidateValue.isEssential)
+                                .count();
                 long elementCount =
                         assignment.stream()
-                                .filter(member -> member.sort.contents().isPresent())
+                                .filter(candidateValue ->
+                                        candidateValue.sort.nestedCollection().isPresent())
                                 .count();
                 assignmentsByPreference
                         .computeIfAbsent(
-                                inessentialCount * (size + 1) + elementCount,
+                                inessentialCount * (variableCount + 1) + elementCount,
                                 _ -> new ArrayList<>())
                         .add(assignment);
             }
@@ -116,94 +131,106 @@ public final class LemmaFinder {
         return Optional.empty();
     }
 
-    private void addMembers(Object fact, boolean essential, List<Member> members) {
-        var factSort = Sort.of(fact);
-        members.add(new Member(factSort, fact, essential));
-        for (var sort : elementSorts.computeIfAbsent(factSort, Sort::elementSorts)) {
+    private void addCandidateValues(
+            Object fact, boolean isEssential, List<CandidateValue> candidateValues) {
+        var factSort = VariableSort.of(fact);
+        candidateValues.add(new CandidateValue(factSort, fact, isEssential));
+        for (var sort :
+                elementSortsByFactSort.computeIfAbsent(factSort, VariableSort::elementSorts)) {
             sort.valuesIn(fact)
                     .distinct()
                     .sorted(Comparator.comparing(Object::toString))
-                    .forEach(element -> members.add(new Member(sort, element, essential)));
+                    .forEach(element ->
+                            candidateValues.add(new CandidateValue(sort, element, isEssential)));
         }
     }
 
     /// Returns whether the values chosen for a lemma's variables include both an element of a
     /// collection and the record that holds the collection. Such a choice is redundant,
     /// because a lemma about the element can already read that record.
-    private static boolean containsElementAndOwner(List<Member> assignment) {
+    private static boolean containsElementAndOwner(List<CandidateValue> assignment) {
         return assignment.stream()
-                .anyMatch(one ->
-                        one.value instanceof Contents.Element(var owner, var _)
+                .anyMatch(chosenValue ->
+                        chosenValue.value instanceof NestedCollection.Element(var owner, var _)
                                 && assignment.stream()
-                                        .anyMatch(other -> other.value.equals(owner)));
+                                        .anyMatch(otherValue -> otherValue.value.equals(owner)));
     }
 
-    private static List<List<Member>> candidateAssignments(List<Member> members, int size) {
-        var candidates = new ArrayList<List<Member>>();
-        if (size <= members.size()) {
+    private static List<List<CandidateValue>> candidateAssignments(
+            List<CandidateValue> candidateValues, int variableCount) {
+        var assignments = new ArrayList<List<CandidateValue>>();
+        if (variableCount <= candidateValues.size()) {
             var indices =
-                    IntStream.range(0, members.size())
+                    IntStream.range(0, candidateValues.size())
                             .boxed()
                             .collect(ImmutableSet.toImmutableSet());
-            Sets.combinations(indices, size)
+            Sets.combinations(indices, variableCount)
                     .forEach(combination ->
-                            candidates.add(
-                                    combination.stream().sorted().map(members::get).toList()));
+                            assignments.add(
+                                    combination.stream()
+                                            .sorted()
+                                            .map(candidateValues::get)
+                                            .toList()));
         }
-        candidates.removeIf(assignment ->
-                assignment.getFirst().sort.kind() == Sort.Kind.VALUE
+        assignments.removeIf(assignment ->
+                assignment.getFirst().sort.kind() == VariableSort.Kind.VALUE
                         || containsElementAndOwner(assignment)
-                        || size > 1 && assignment.getLast().sort.kind() == Sort.Kind.COPY);
-        return candidates;
+                        || variableCount > 1
+                                && assignment.getLast().sort.kind() == VariableSort.Kind.COPY);
+        return assignments;
     }
 
-    private Optional<Lemma> shortestLemma(Facts facts, List<List<Member>> assignments) {
-        Lemma best = null;
+    private Optional<Lemma> shortestLemma(FactTable facts, List<List<CandidateValue>> assignments) {
+        Lemma bestLemma = null;
         for (var assignment : assignments) {
-            var signature = signature(assignment.stream().map(Member::sort).toList());
-            var values = assignment.stream().map(Member::value).toList();
+            var signature = signatureFor(assignment.stream().map(CandidateValue::sort).toList());
+            var values = assignment.stream().map(CandidateValue::value).toList();
             while (true) {
-                int limit = best == null ? Integer.MAX_VALUE : best.literals().size();
+                int literalLimit =
+                        bestLemma == null ? Integer.MAX_VALUE : bestLemma.literals().size();
                 var lemma =
-                        signature.excluding(facts.instance().bounds(), values, limit).orElse(null);
-                if (lemma == null || best != null && best.cost() <= lemma.cost()) {
+                        signature
+                                .findLemmaExcluding(facts.instance().bounds(), values, literalLimit)
+                                .orElse(null);
+                if (lemma == null || bestLemma != null && bestLemma.cost() <= lemma.cost()) {
                     break;
                 }
                 if (holdsInKnownStates(lemma)) {
-                    lemma.violation(facts);
-                    best = lemma.failed() ? best : lemma;
+                    lemma.violationFormula(facts);
+                    bestLemma = lemma.hasEvaluationError() ? bestLemma : lemma;
                 }
             }
         }
-        return Optional.ofNullable(best);
+        return Optional.ofNullable(bestLemma);
     }
 
     /// Returns whether a lemma holds in all sampled or assumed states. If a state violates it,
     /// that state is recorded so that the lemma is not proposed again.
     private boolean holdsInKnownStates(Lemma lemma) {
         for (var state : assumedStates) {
-            if (lemma.violation(state.facts).holds(state.members)) {
-                lemma.signature().observe(state.facts, state.members.stream().toArray());
+            if (lemma.violationFormula(state.facts).holds(state.factIds)) {
+                lemma.signature().recordTruthVectors(state.facts, state.factIds.stream().toArray());
                 return false;
             }
         }
         for (var sample : samples) {
-            var violatingState = sample.find(lemma.violation(sample));
+            var violatingState = sample.findSatisfyingState(lemma.violationFormula(sample));
             if (violatingState.isPresent()) {
                 lemma.signature()
-                        .observe(sample, sample.state(violatingState.getAsInt()).toArray());
+                        .recordTruthVectors(
+                                sample, sample.factIdsOfState(violatingState.getAsInt()).toArray());
                 return false;
             }
         }
         return true;
     }
 
-    private Signature signature(List<Sort> sorts) {
-        return signatures.computeIfAbsent(
+    private LemmaSignature signatureFor(List<VariableSort> sorts) {
+        return signaturesBySorts.computeIfAbsent(
                 sorts,
                 _ -> {
-                    var signature = new Signature(sorts, traits, language);
-                    samples.forEach(sample -> signature.observe(sample, samples.size()));
+                    var signature = new LemmaSignature(sorts, traits, language);
+                    samples.forEach(sample -> signature.recordTruthVectors(sample, samples.size()));
                     return signature;
                 });
     }

@@ -19,37 +19,39 @@ import java.util.function.Function;
 final class Term {
     private final Type type;
     private final Class<?> boxedType;
-    private final Text text;
+    private final ExpressionText text;
     private final List<Term> arguments;
     private final Operation operation;
-    private final List<Guard> guards = new ArrayList<>();
+    private final List<DefinednessGuard> guards = new ArrayList<>();
     private int variableMask;
     private int cost;
-    private Use use = Use.PLAIN;
-    private boolean failed;
+    private Usage usage = Usage.PLAIN;
+    private boolean hasEvaluationError;
     private long cachedVersion = -1;
     private @Nullable Object cachedValue;
 
     /// An expression as Java code, and in the shorter notation of comments.
-    record Text(String java, String words) {
+    record ExpressionText(String javaCode, String commentText) {
 
         /// Replaces `{0}`, `{1}` and `{2}` by terms.
-        Text with(List<Term> terms) {
-            var result = this;
+        ExpressionText substitute(List<Term> terms) {
+            var substitutedText = this;
             for (int i = 0; i < terms.size(); i++) {
                 var argumentText = terms.get(i).text;
                 var placeholder = "{" + i + "}";
-                result =
-                        new Text(
-                                result.java.replace(placeholder, argumentText.java),
-                                result.words.replace(placeholder, argumentText.words));
+                substitutedText =
+                        new ExpressionText(
+                                substitutedText.javaCode.replace(
+                                        placeholder, argumentText.javaCode),
+                                substitutedText.commentText.replace(
+                                        placeholder, argumentText.commentText));
             }
-            return result;
+            return substitutedText;
         }
     }
 
     /// A Java condition under which a term is defined, and its negation.
-    record Guard(String holds, String fails) {}
+    record DefinednessGuard(String definedCondition, String undefinedCondition) {}
 
     /// Computes a term from the values of its arguments; null means undefined.
     @FunctionalInterface
@@ -58,7 +60,7 @@ final class Term {
     }
 
     /// Determines which other terms a term is compared with.
-    enum Use {
+    enum Usage {
         PLAIN,
         /// The size of a set.
         COUNT,
@@ -68,12 +70,12 @@ final class Term {
         WHOLE
     }
 
-    Term(Type type, Text pattern, List<Term> arguments, Operation operation) {
+    Term(Type type, ExpressionText textTemplate, List<Term> arguments, Operation operation) {
         this.type = type;
         this.arguments = arguments;
         this.operation = operation;
         boxedType = Primitives.wrap(TypeToken.of(type).getRawType());
-        text = pattern.with(arguments);
+        text = textTemplate.substitute(arguments);
         for (var argument : arguments) {
             variableMask |= argument.variableMask;
             cost += argument.cost;
@@ -81,40 +83,45 @@ final class Term {
         }
     }
 
-    static Term variable(Binding binding, int index, Type type, String name) {
-        return variable(binding, index, type, name, Contents.Element::owner);
+    static Term variable(VariableBinding binding, int variableIndex, Type type, String name) {
+        return variable(binding, variableIndex, type, name, NestedCollection.Element::ownerFact);
     }
 
     /// Returns the variable for a component that is an element of a collection.
-    static Term element(Binding binding, int index, Type type, String name) {
-        return variable(binding, index, type, name, Contents.Element::value);
+    static Term elementVariable(
+            VariableBinding binding, int variableIndex, Type type, String name) {
+        return variable(binding, variableIndex, type, name, NestedCollection.Element::value);
     }
 
     private static Term variable(
-            Binding binding,
-            int index,
+            VariableBinding binding,
+            int variableIndex,
             Type type,
             String name,
-            Function<Contents.Element, Object> projection) {
-        Operation read =
+            Function<NestedCollection.Element, Object> projection) {
+        Operation readVariable =
                 _ ->
-                        binding.get(index) instanceof Contents.Element element
+                        binding.get(variableIndex) instanceof NestedCollection.Element element
                                 ? projection.apply(element)
-                                : binding.get(index);
-        var term = new Term(type, new Text(name, name), List.of(), read);
-        term.variableMask = 1 << index;
+                                : binding.get(variableIndex);
+        var term = new Term(type, new ExpressionText(name, name), List.of(), readVariable);
+        term.variableMask = 1 << variableIndex;
         return term;
     }
 
     /// Returns a term with this one as its only argument.
-    Term then(Type result, String java, String words, Operation function) {
-        return new Term(result, new Text(java, words), List.of(this), function);
+    Term deriveTerm(Type resultType, String javaCode, String commentText, Operation function) {
+        return new Term(
+                resultType, new ExpressionText(javaCode, commentText), List.of(this), function);
     }
 
     @CanIgnoreReturnValue
-    Term guardedBy(String holds, String fails) {
-        var guardText = new Text(holds, "").with(arguments);
-        guards.add(new Guard(guardText.java, new Text(fails, "").with(arguments).java));
+    Term guardedBy(String definedCondition, String undefinedCondition) {
+        var guardText = new ExpressionText(definedCondition, "").substitute(arguments);
+        guards.add(
+                new DefinednessGuard(
+                        guardText.javaCode,
+                        new ExpressionText(undefinedCondition, "").substitute(arguments).javaCode));
         return this;
     }
 
@@ -125,49 +132,49 @@ final class Term {
     }
 
     @CanIgnoreReturnValue
-    Term usedAs(Use kind) {
-        use = kind;
+    Term usedAs(Usage newUsage) {
+        usage = newUsage;
         return this;
     }
 
-    @Nullable Object value(Binding binding) {
+    @Nullable Object evaluate(VariableBinding binding) {
         if (cachedVersion != binding.version(variableMask)) {
-            cachedValue = compute(binding);
+            cachedValue = evaluateUncached(binding);
             cachedVersion = binding.version(variableMask);
         }
         return cachedValue;
     }
 
-    private @Nullable Object compute(Binding binding) {
-        var values = new Object[arguments.size()];
-        for (int i = 0; i < values.length; i++) {
-            var value = arguments.get(i).value(binding);
+    private @Nullable Object evaluateUncached(VariableBinding binding) {
+        var argumentValues = new Object[arguments.size()];
+        for (int i = 0; i < argumentValues.length; i++) {
+            var value = arguments.get(i).evaluate(binding);
             if (value == null) {
                 return null;
             }
-            values[i] = value;
+            argumentValues[i] = value;
         }
         try {
-            var result = operation.apply(values);
-            failed |= result == null && guards.isEmpty();
+            var result = operation.apply(argumentValues);
+            hasEvaluationError |= result == null && guards.isEmpty();
             return result;
         } catch (ReflectiveOperationException | RuntimeException _) {
-            failed = true;
+            hasEvaluationError = true;
             return null;
         }
     }
 
     /// Returns whether model code in this term has thrown, so that a lemma must not contain it.
-    boolean failed() {
-        return failed || arguments.stream().anyMatch(Term::failed);
+    boolean hasEvaluationError() {
+        return hasEvaluationError || arguments.stream().anyMatch(Term::hasEvaluationError);
     }
 
     /// Adds the largest subterms that read one component and no other.
-    void collectSubtermsReading(int component, Set<Term> subterms) {
-        if (components() == 1 << component) {
+    void collectSubtermsReading(int variableIndex, Set<Term> subterms) {
+        if (quantifiedVariableMask() == 1 << variableIndex) {
             subterms.add(this);
         } else {
-            arguments.forEach(argument -> argument.collectSubtermsReading(component, subterms));
+            arguments.forEach(argument -> argument.collectSubtermsReading(variableIndex, subterms));
         }
     }
 
@@ -180,20 +187,25 @@ final class Term {
         return boxedType;
     }
 
-    boolean is(Class<?> kind) {
-        return kind.isAssignableFrom(boxedType);
+    boolean hasType(Class<?> supertype) {
+        return supertype.isAssignableFrom(boxedType);
     }
 
     boolean isNumber() {
-        return is(Integer.class) || is(Long.class) || is(Short.class) || is(Byte.class);
+        return hasType(Integer.class)
+                || hasType(Long.class)
+                || hasType(Short.class)
+                || hasType(Byte.class);
     }
 
     /// Returns the actual type argument of a generic supertype, such as the element type of a set.
-    Type typeArgument(Class<?> generic, int index) {
-        return TypeToken.of(type).resolveType(generic.getTypeParameters()[index]).getType();
+    Type typeArgument(Class<?> genericSupertype, int index) {
+        return TypeToken.of(type)
+                .resolveType(genericSupertype.getTypeParameters()[index])
+                .getType();
     }
 
-    Text text() {
+    ExpressionText text() {
         return text;
     }
 
@@ -201,24 +213,24 @@ final class Term {
         return arguments;
     }
 
-    List<Guard> guards() {
+    List<DefinednessGuard> guards() {
         return guards;
     }
 
     /// Returns the set of components that this term reads, as a bit mask.
-    int components() {
-        return variableMask & ~(1 << Binding.BOUNDS);
+    int quantifiedVariableMask() {
+        return variableMask & ~(1 << VariableBinding.BOUNDS_VARIABLE_INDEX);
     }
 
     boolean readsBounds() {
-        return variableMask != components();
+        return variableMask != quantifiedVariableMask();
     }
 
     int cost() {
         return cost;
     }
 
-    Use use() {
-        return use;
+    Usage usage() {
+        return usage;
     }
 }

@@ -7,22 +7,22 @@ import java.util.Optional;
 
 /// A state, given as a set of facts, and optionally a step from it.
 ///
-/// @param after the successor; empty if there is no step, or if the step escapes
+/// @param stateAfter the successor; empty if there is no step, or if the step escapes
 public record FactStep(
-        BitSet before,
-        Optional<LocalTransition> move,
-        Optional<BitSet> after,
-        Optional<Escape> escape) {
+        BitSet stateBefore,
+        Optional<LocalTransition> transition,
+        Optional<BitSet> stateAfter,
+        Optional<DomainViolation> domainViolation) {
 
-    public static FactStep at(BitSet state) {
+    public static FactStep ofState(BitSet state) {
         return new FactStep(state, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    public Optional<String> action() {
-        return move.map(it -> it.label().action());
+    public Optional<String> actionName() {
+        return transition.map(it -> it.signature().actionName());
     }
 
     public boolean satisfies(Formula formula) {
-        return formula.holds(before, after.orElse(null));
+        return formula.holds(stateBefore, stateAfter.orElse(null));
     }
 }

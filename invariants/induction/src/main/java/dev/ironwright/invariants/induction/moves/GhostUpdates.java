@@ -23,53 +23,60 @@ public final class GhostUpdates {
     private final StateSpace space;
     private final Map<TransitionSignature, ImmutableIntArray> updateTables = new LinkedHashMap<>();
 
-    GhostUpdates(StateSpace space, Collection<TransitionSignature> labels, WorkLimit workLimit) {
+    GhostUpdates(
+            StateSpace space, Collection<TransitionSignature> signatures, WorkLimit workLimit) {
         this.space = space;
         if (space.ghostSlot() < 0) {
             return;
         }
         var observedTransitions =
-                labels.stream()
-                        .filter(label -> !label.escapes() && isObservedByGhost(label))
+                signatures.stream()
+                        .filter(signature ->
+                                !signature.leavesDomains() && isObservedByGhost(signature))
                         .toList();
-        workLimit.charge((double) observedTransitions.size() * space.size(space.ghostSlot()));
+        workLimit.chargeEvaluations(
+                (double) observedTransitions.size() * space.domainSize(space.ghostSlot()));
         var distinctTables = new HashMap<ImmutableIntArray, ImmutableIntArray>();
-        for (var label : observedTransitions) {
-            var table =
+        for (var signature : observedTransitions) {
+            var updateTable =
                     ImmutableIntArray.copyOf(
-                            space.factsOf(space.ghostSlot())
-                                    .map(fact -> id(evaluate(label, fact))));
-            if (distinctTables.putIfAbsent(table, table) == null) {
-                workLimit.charge((double) TransitionSet.COST_OF_A_MOVE * table.length());
+                            space.factIdsOf(space.ghostSlot())
+                                    .map(ghostFactId ->
+                                            updatedGhostFactId(
+                                                    evaluateUpdate(signature, ghostFactId))));
+            if (distinctTables.putIfAbsent(updateTable, updateTable) == null) {
+                workLimit.chargeEvaluations(
+                        (double) TransitionSet.TRANSITION_STORAGE_COST * updateTable.length());
             }
-            updateTables.put(label, distinctTables.getOrDefault(table, table));
+            updateTables.put(signature, distinctTables.getOrDefault(updateTable, updateTable));
         }
     }
 
-    private boolean isObservedByGhost(TransitionSignature label) {
-        if (!(label.step() instanceof Step.Taken)) {
+    private boolean isObservedByGhost(TransitionSignature signature) {
+        if (!(signature.step() instanceof Step.Taken)) {
             return false;
         }
         var ghost = space.instance().setup().ghost().orElseThrow();
         try {
-            return HangGuard.invoke(
-                    () -> Mistake.Site.of(ghost.getClass(), "sees"), () -> ghost.sees(step(label)));
+            return HangGuard.invokeModelCode(
+                    () -> Mistake.Site.of(ghost.getClass(), "sees"),
+                    () -> ghost.sees(toHostStep(signature)));
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
             return true; // The update fails in the same way, and is reported as an escape.
         }
     }
 
-    private static Ghost.HostStep step(TransitionSignature label) {
-        var hostStep = (Step.Taken) label.step();
+    private static Ghost.HostStep toHostStep(TransitionSignature signature) {
+        var hostStep = (Step.Taken) signature.step();
         return new Ghost.HostStep(
                 hostStep.host(), hostStep.action(), hostStep.received(), hostStep.sent());
     }
 
-    private StepReply evaluate(TransitionSignature label, int fact) {
+    private StepEvaluation evaluateUpdate(TransitionSignature signature, int ghostFactId) {
         var initialGhost = space.instance().setup().ghost().orElseThrow();
-        var ghost = (Ghost<?>) space.value(fact);
-        var step = step(label);
-        return StepReply.of(
+        var ghost = (Ghost<?>) space.valueOfFact(ghostFactId);
+        var step = toHostStep(signature);
+        return StepEvaluation.evaluate(
                 () -> Mistake.Site.of(ghost.getClass(), "after"),
                 () ->
                         Outcome.to(
@@ -77,42 +84,46 @@ public final class GhostUpdates {
                                         initialGhost.sees(step) ? ghost.after(step) : ghost)));
     }
 
-    private static Optional<Object> value(StepReply evaluation) {
+    private static Optional<Object> updatedGhost(StepEvaluation evaluation) {
         return evaluation.outcome().map(outcome -> ((Outcome.Move<?>) outcome).next());
     }
 
-    private int id(StepReply evaluation) {
-        return value(evaluation).map(next -> space.id(space.ghostSlot(), next)).orElse(-1);
+    private int updatedGhostFactId(StepEvaluation evaluation) {
+        return updatedGhost(evaluation)
+                .map(nextGhost -> space.factIdOf(space.ghostSlot(), nextGhost))
+                .orElse(-1);
     }
 
     /// Returns, for each label that the ghost observes, the fact that follows each of the ghost's
     /// values, or -1 where the update leaves the domain.
-    public Map<TransitionSignature, ImmutableIntArray> tables() {
+    public Map<TransitionSignature, ImmutableIntArray> updateTables() {
         return updateTables;
     }
 
     /// Updates the ghost's fact in a state.
-    Optional<Escape> apply(TransitionSignature label, BitSet state) {
-        var table = updateTables.get(label);
-        if (table == null) {
+    Optional<DomainViolation> applyUpdate(TransitionSignature signature, BitSet state) {
+        var updateTable = updateTables.get(signature);
+        if (updateTable == null) {
             return Optional.empty();
         }
-        int firstGhostFact = space.first(space.ghostSlot());
-        int before = state.nextSetBit(firstGhostFact);
-        int after = table.get(before - firstGhostFact);
-        if (after >= 0) {
-            state.clear(before);
-            state.set(after);
+        int firstGhostFact = space.firstFactId(space.ghostSlot());
+        int factIdBefore = state.nextSetBit(firstGhostFact);
+        int factIdAfter = updateTable.get(factIdBefore - firstGhostFact);
+        if (factIdAfter >= 0) {
+            state.clear(factIdBefore);
+            state.set(factIdAfter);
             return Optional.empty();
         }
-        var evaluation = evaluate(label, before);
+        var evaluation = evaluateUpdate(signature, factIdBefore);
         return Optional.of(
-                value(evaluation)
-                        .map(next ->
-                                new Escape("the ghost variables become " + next, List.of(next)))
+                updatedGhost(evaluation)
+                        .map(nextGhost ->
+                                new DomainViolation(
+                                        "the ghost variables become " + nextGhost,
+                                        List.of(nextGhost)))
                         .orElse(
-                                new Escape(
-                                        "in the ghost update, " + evaluation.failure(),
+                                new DomainViolation(
+                                        "in the ghost update, " + evaluation.failureDescription(),
                                         List.of())));
     }
 }

@@ -9,23 +9,24 @@ import java.util.Optional;
 
 /// A transition, described by only the state variables and packets that it accesses.
 ///
-/// @param before the facts of the label's slots before the step
-/// @param after their facts after the step; the same as `before` if the step escapes
+/// @param factsBefore the facts of the label's slots before the step
+/// @param factsAfter their facts after the step; the same as `factsBefore` if the step escapes
 /// @param guard a further condition on the inbox or the environment
-/// @param escape how the step leaves the domains, if it does
+/// @param domainViolation how the step leaves the domains, if it does
 public record LocalTransition(
-        TransitionSignature label,
-        ImmutableIntArray before,
-        ImmutableIntArray after,
+        TransitionSignature signature,
+        ImmutableIntArray factsBefore,
+        ImmutableIntArray factsAfter,
         Formula guard,
-        Optional<Escape> escape) {
+        Optional<DomainViolation> domainViolation) {
 
     boolean isEnabled(BitSet state) {
-        for (int i = 0; i < before.length(); i++) {
-            if (!state.get(before.get(i))) {
+        for (int i = 0; i < factsBefore.length(); i++) {
+            if (!state.get(factsBefore.get(i))) {
                 return false;
             }
         }
-        return (label.received() < 0 || state.get(label.received())) && guard.holds(state);
+        return (signature.receivedFactId() < 0 || state.get(signature.receivedFactId()))
+                && guard.holds(state);
     }
 }

@@ -39,197 +39,232 @@ import java.util.stream.Stream;
 /// packets and the capacity of channels are ignored, which only adds transitions.
 public final class TransitionSet {
     /// The name of packet loss among the actions.
-    public static final String LOSS = "(packet lost)";
+    public static final String PACKET_LOSS_LABEL = "(packet lost)";
 
     /// The cost of storing and encoding a move, in evaluations of an action.
-    static final int COST_OF_A_MOVE = 12;
+    static final int TRANSITION_STORAGE_COST = 12;
 
     private final StateSpace space;
     private final Instance instance;
     private final ModelInvoker invoker;
     private final WorkLimit workLimit;
-    private final Deque<ActionMoves> pendingEvaluations = new ArrayDeque<>();
-    private final Map<TransitionSignature, List<LocalTransition>> transitionsByLabel =
+    private final Deque<ActionTransitions> pendingEvaluations = new ArrayDeque<>();
+    private final Map<TransitionSignature, List<LocalTransition>> transitionsBySignature =
             new LinkedHashMap<>();
     private final Map<Integer, List<LocalTransition>> transitionsByFirstFact = new HashMap<>();
     private final GhostUpdates ghostUpdates;
 
-    /// @param limit the maximum number of evaluations of actions
-    public TransitionSet(StateSpace space, long limit) {
+    /// @param maxEvaluations the maximum number of evaluations of actions
+    public TransitionSet(StateSpace space, long maxEvaluations) {
         this.space = space;
         instance = space.instance();
         invoker = new ModelInvoker(instance);
-        workLimit = new WorkLimit(space, limit);
-        space.openInitial().forEach(this::scheduleReceiveActions);
-        instance.actions().forEach(this::schedule);
+        workLimit = new WorkLimit(space, maxEvaluations);
+        space.openInitialRoutes().forEach(this::scheduleReceiveActions);
+        instance.actions().forEach(this::scheduleEvaluation);
         var inboxTransitions = new ArrayList<LocalTransition>();
-        int knownFacts;
+        int knownFactCount;
         do {
             while (!pendingEvaluations.isEmpty()) {
-                pendingEvaluations.remove().generate(this::addPacketRoute, this::add);
+                pendingEvaluations.remove().generateTransitions(this::addPacketRoute, this::add);
             }
-            knownFacts = space.size();
+            knownFactCount = space.size();
             inboxTransitions.clear();
-            readInboxes(inboxTransitions::add);
-        } while (space.size() > knownFacts);
+            generateInboxTransitions(inboxTransitions::add);
+        } while (space.size() > knownFactCount);
         inboxTransitions.forEach(this::add);
-        new FaultMoves(space, workLimit, this::add).generate();
-        ghostUpdates = new GhostUpdates(space, transitionsByLabel.keySet(), workLimit);
+        new FaultTransitions(space, workLimit, this::add).generateTransitions();
+        ghostUpdates = new GhostUpdates(space, transitionsBySignature.keySet(), workLimit);
     }
 
     /// Returns the names of the model's actions, and of the faults that its setup allows.
-    public static List<String> actions(Instance instance) {
+    public static List<String> actionNames(Instance instance) {
         return Stream.concat(
                         instance.model().actions().stream().map(ActionType::name),
-                        FaultMoves.names(instance.setup()).stream())
+                        FaultTransitions.faultActionNames(instance.setup()).stream())
                 .toList();
     }
 
-    private IntStream hosts(Class<?> state) {
-        return IntStream.range(0, space.hosts())
-                .filter(host -> state.isAssignableFrom(instance.role(host).state()));
+    private IntStream hostsWithStateType(Class<?> stateType) {
+        return IntStream.range(0, space.hostCount())
+                .filter(hostIndex -> stateType.isAssignableFrom(instance.role(hostIndex).state()));
     }
 
-    private void schedule(Instance.BoundAction action) {
-        var actingHosts = hosts(action.type().state());
-        var otherHosts =
-                action.type().other().map(type -> hosts(type).toArray()).orElse(new int[0]);
-        int shared = space.sharedSlot();
+    private void scheduleEvaluation(Instance.BoundAction action) {
+        var actingHostIndices = hostsWithStateType(action.type().state());
+        var otherHostIndices =
+                action.type()
+                        .other()
+                        .map(type -> hostsWithStateType(type).toArray())
+                        .orElse(new int[0]);
+        int sharedSlot = space.sharedSlot();
         switch (action.action()) {
-            case HostAction<?> _ -> actingHosts.forEach(host -> schedule(action, -1, host));
+            case HostAction<?> _ ->
+                    actingHostIndices.forEach(
+                            hostIndex -> scheduleEvaluation(action, -1, hostIndex));
             case HostSharedAction<?, ?> _ ->
-                    actingHosts.forEach(host -> schedule(action, -1, host, shared));
+                    actingHostIndices.forEach(
+                            hostIndex -> scheduleEvaluation(action, -1, hostIndex, sharedSlot));
             case PairAction<?, ?> _ ->
-                    actingHosts.forEach(host ->
-                            Arrays.stream(otherHosts)
-                                    .filter(other -> other != host)
-                                    .forEach(other -> schedule(action, -1, host, other)));
-            case SharedAction<?> _ -> schedule(action, -1, shared);
+                    actingHostIndices.forEach(hostIndex ->
+                            Arrays.stream(otherHostIndices)
+                                    .filter(otherHostIndex -> otherHostIndex != hostIndex)
+                                    .forEach(otherHostIndex ->
+                                            scheduleEvaluation(
+                                                    action, -1, hostIndex, otherHostIndex)));
+            case SharedAction<?> _ -> scheduleEvaluation(action, -1, sharedSlot);
             case ReadHosts<?, ?> _ ->
-                    schedule(action, -1, Ints.concat(new int[] {shared}, otherHosts));
+                    scheduleEvaluation(
+                            action, -1, Ints.concat(new int[] {sharedSlot}, otherHostIndices));
             case Receive<?, ?> _, ReadInbox<?, ?> _ -> {}
         }
     }
 
-    private void schedule(Instance.BoundAction action, int receivedFact, int... slots) {
-        var moves =
-                new ActionMoves(
-                        space, invoker, action, ImmutableIntArray.copyOf(slots), receivedFact);
-        workLimit.charge(moves.cost());
-        pendingEvaluations.add(moves);
+    private void scheduleEvaluation(Instance.BoundAction action, int receivedFactId, int... slots) {
+        var actionTransitions =
+                new ActionTransitions(
+                        space, invoker, action, ImmutableIntArray.copyOf(slots), receivedFactId);
+        workLimit.chargeEvaluations(actionTransitions.evaluationCount());
+        pendingEvaluations.add(actionTransitions);
     }
 
-    private void scheduleReceiveActions(int fact) {
-        var packet = space.packet(fact);
-        int host = instance.indexOf(packet.destination());
-        var role = instance.role(host).state();
+    private void scheduleReceiveActions(int factId) {
+        var packet = space.packetOfFact(factId);
+        int hostIndex = instance.indexOf(packet.destination());
+        var roleStateType = instance.role(hostIndex).state();
         for (var action : instance.actions()) {
             if (action.action() instanceof Receive<?, ?>
-                    && action.type().state().isAssignableFrom(role)
+                    && action.type().state().isAssignableFrom(roleStateType)
                     && action.type().message().orElseThrow().isInstance(packet.message())) {
-                schedule(action, fact, host);
+                scheduleEvaluation(action, factId, hostIndex);
             }
         }
     }
 
     private void addPacketRoute(Packet<?> packet) {
-        space.open(packet).forEach(this::scheduleReceiveActions);
+        space.openRoute(packet).forEach(this::scheduleReceiveActions);
     }
 
-    private void readInboxes(Consumer<LocalTransition> out) {
-        var readers = new ArrayList<ActionMoves>();
+    private void generateInboxTransitions(Consumer<LocalTransition> transitionSink) {
+        var inboxReaders = new ArrayList<ActionTransitions>();
         for (var action : instance.actions()) {
             if (action.action() instanceof ReadInbox<?, ?>) {
-                hosts(action.type().state())
-                        .forEach(host ->
-                                readers.add(
-                                        new ActionMoves(
+                hostsWithStateType(action.type().state())
+                        .forEach(hostIndex ->
+                                inboxReaders.add(
+                                        new ActionTransitions(
                                                 space,
                                                 invoker,
                                                 action,
-                                                ImmutableIntArray.of(host),
+                                                ImmutableIntArray.of(hostIndex),
                                                 -1)));
             }
         }
-        readers.forEach(moves -> workLimit.charge(moves.cost()));
-        readers.forEach(moves -> moves.generate(this::addPacketRoute, out));
+        inboxReaders.forEach(actionTransitions ->
+                workLimit.chargeEvaluations(actionTransitions.evaluationCount()));
+        inboxReaders.forEach(actionTransitions ->
+                actionTransitions.generateTransitions(this::addPacketRoute, transitionSink));
     }
 
-    private void add(LocalTransition move) {
-        workLimit.charge(COST_OF_A_MOVE);
-        var withSameLabel =
-                transitionsByLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
-        var label = withSameLabel.isEmpty() ? move.label() : withSameLabel.getFirst().label();
-        var sharedLabelTransition =
+    private void add(LocalTransition transition) {
+        workLimit.chargeEvaluations(TRANSITION_STORAGE_COST);
+        var sameSignatureTransitions =
+                transitionsBySignature.computeIfAbsent(
+                        transition.signature(), _ -> new ArrayList<>());
+        var signature =
+                sameSignatureTransitions.isEmpty()
+                        ? transition.signature()
+                        : sameSignatureTransitions.getFirst().signature();
+        var internedTransition =
                 new LocalTransition(
-                        label, move.before(), move.after(), move.guard(), move.escape());
-        withSameLabel.add(sharedLabelTransition);
-        int key = move.before().isEmpty() ? label.received() : move.before().get(0);
+                        signature,
+                        transition.factsBefore(),
+                        transition.factsAfter(),
+                        transition.guard(),
+                        transition.domainViolation());
+        sameSignatureTransitions.add(internedTransition);
+        int firstFactId =
+                transition.factsBefore().isEmpty()
+                        ? signature.receivedFactId()
+                        : transition.factsBefore().get(0);
         transitionsByFirstFact
-                .computeIfAbsent(key, _ -> new ArrayList<>())
-                .add(sharedLabelTransition);
+                .computeIfAbsent(firstFactId, _ -> new ArrayList<>())
+                .add(internedTransition);
     }
 
-    public Map<TransitionSignature, List<LocalTransition>> byLabel() {
-        return transitionsByLabel;
+    public Map<TransitionSignature, List<LocalTransition>> transitionsBySignature() {
+        return transitionsBySignature;
     }
 
-    public GhostUpdates ghost() {
+    public GhostUpdates ghostUpdates() {
         return ghostUpdates;
     }
 
     /// Returns the number of moves of an action.
-    public long count(String action) {
-        return transitionsByLabel.entrySet().stream()
-                .filter(each -> each.getKey().action().equals(action))
-                .mapToLong(each -> each.getValue().size())
+    public long transitionCount(String actionName) {
+        return transitionsBySignature.entrySet().stream()
+                .filter(signatureEntry -> signatureEntry.getKey().actionName().equals(actionName))
+                .mapToLong(signatureEntry -> signatureEntry.getValue().size())
                 .sum();
     }
 
     /// Returns the steps of some actions from a state, or without actions the state itself.
-    public Stream<FactStep> stepsOrState(BitSet state, Optional<Set<String>> actions) {
-        return actions.map(names -> from(state, names))
-                .orElseGet(() -> Stream.of(FactStep.at(state)));
+    public Stream<FactStep> stepsOrState(BitSet state, Optional<Set<String>> actionNames) {
+        return actionNames
+                .map(selectedActions -> stepsFrom(state, selectedActions))
+                .orElseGet(() -> Stream.of(FactStep.ofState(state)));
     }
 
     /// Returns the steps that some actions can take from a state.
-    public Stream<FactStep> from(BitSet state, Set<String> actions) {
+    public Stream<FactStep> stepsFrom(BitSet state, Set<String> actionNames) {
         return state.stream()
                 .boxed()
-                .flatMap(fact -> transitionsByFirstFact.getOrDefault(fact, List.of()).stream())
-                .filter(move -> move.isEnabled(state) && actions.contains(move.label().action()))
-                .map(move -> apply(move, state));
+                .flatMap(factId -> transitionsByFirstFact.getOrDefault(factId, List.of()).stream())
+                .filter(transition ->
+                        transition.isEnabled(state)
+                                && actionNames.contains(transition.signature().actionName()))
+                .map(transition -> applyTransition(transition, state));
     }
 
-    private FactStep apply(LocalTransition move, BitSet before) {
-        var label = move.label();
-        var after = (BitSet) before.clone();
-        move.before().forEach(after::clear);
-        move.after().forEach(after::set);
-        if (label.consumes()) {
-            after.clear(after.get(label.received() + 1) ? label.received() + 1 : label.received());
+    private FactStep applyTransition(LocalTransition transition, BitSet stateBefore) {
+        var signature = transition.signature();
+        var stateAfter = (BitSet) stateBefore.clone();
+        transition.factsBefore().forEach(stateAfter::clear);
+        transition.factsAfter().forEach(stateAfter::set);
+        if (signature.consumesPacket()) {
+            stateAfter.clear(
+                    stateAfter.get(signature.receivedFactId() + 1)
+                            ? signature.receivedFactId() + 1
+                            : signature.receivedFactId());
         }
-        boolean countsCopies = instance.setup().network().consumes();
-        label.sent()
+        boolean countsPacketCopies = instance.setup().network().consumes();
+        signature
+                .sentFactIds()
                 .forEach(packet ->
-                        after.set(countsCopies && after.get(packet) ? packet + 1 : packet));
-        var escape = move.escape().or(() -> ghostUpdates.apply(label, after));
+                        stateAfter.set(
+                                countsPacketCopies && stateAfter.get(packet)
+                                        ? packet + 1
+                                        : packet));
+        var domainViolation =
+                transition
+                        .domainViolation()
+                        .or(() -> ghostUpdates.applyUpdate(signature, stateAfter));
         return new FactStep(
-                before,
-                Optional.of(move),
-                escape.isEmpty() ? Optional.of(after) : Optional.empty(),
-                escape);
+                stateBefore,
+                Optional.of(transition),
+                domainViolation.isEmpty() ? Optional.of(stateAfter) : Optional.empty(),
+                domainViolation);
     }
 
     /// Returns the name of the action that takes a step.
-    public static String actionOf(Step step) {
+    public static String actionNameOf(Step step) {
         return switch (step) {
-            case Step.Taken taken -> taken.action().getClass().getSimpleName();
+            case Step.Taken hostStep -> hostStep.action().getClass().getSimpleName();
             case Step.Shared(var action) -> action.getClass().getSimpleName();
-            case Step.Drop _ -> LOSS;
-            case Step.Duplicate _ -> FaultMoves.DUPLICATION;
-            case Step.Crash _ -> FaultMoves.CRASH;
-            case Step.Environmental _ -> FaultMoves.ENVIRONMENT;
+            case Step.Drop _ -> PACKET_LOSS_LABEL;
+            case Step.Duplicate _ -> FaultTransitions.DUPLICATION_LABEL;
+            case Step.Crash _ -> FaultTransitions.CRASH_LABEL;
+            case Step.Environmental _ -> FaultTransitions.ENVIRONMENT_LABEL;
         };
     }
 }

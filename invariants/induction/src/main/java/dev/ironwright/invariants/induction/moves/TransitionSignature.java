@@ -6,17 +6,17 @@ import dev.ironwright.explorer.Step;
 
 /// The part of a transition that does not depend on the values of the state variables.
 ///
-/// @param action the name of the action, or of the kind of fault
-/// @param slots the state variables that the transition reads and may write
-/// @param received the fact of the packet that must be in flight, or -1
-/// @param consumes whether the transition removes one copy of that packet
-/// @param sent the facts of the packets that it sends
-/// @param escapes whether it throws an exception or leaves the domains
+/// @param actionName the name of the action, or of the kind of fault
+/// @param accessedSlots the state variables that the transition reads and may write
+/// @param receivedFactId the fact of the packet that must be in flight, or -1
+/// @param consumesPacket whether the transition removes one copy of that packet
+/// @param sentFactIds the facts of the packets that it sends
+/// @param leavesDomains whether it throws an exception or leaves the domains
 public record TransitionSignature(
-        String action,
+        String actionName,
         Step step,
-        ImmutableIntArray slots,
-        int received,
-        boolean consumes,
-        ImmutableIntArray sent,
-        boolean escapes) {}
+        ImmutableIntArray accessedSlots,
+        int receivedFactId,
+        boolean consumesPacket,
+        ImmutableIntArray sentFactIds,
+        boolean leavesDomains) {}

@@ -7,20 +7,20 @@ import dev.ironwright.invariants.induction.domain.StateSpace;
 /// instance is rejected quickly.
 final class WorkLimit {
     private final StateSpace space;
-    private final long limit;
-    private double evaluations;
+    private final long maxEvaluations;
+    private double chargedEvaluations;
 
-    WorkLimit(StateSpace space, long limit) {
+    WorkLimit(StateSpace space, long maxEvaluations) {
         this.space = space;
-        this.limit = limit;
+        this.maxEvaluations = maxEvaluations;
     }
 
-    void charge(double additionalEvaluations) {
-        evaluations += additionalEvaluations;
-        if (evaluations > limit) {
+    void chargeEvaluations(double additionalEvaluations) {
+        chargedEvaluations += additionalEvaluations;
+        if (chargedEvaluations > maxEvaluations) {
             throw new InductionException(
                     "the steps of the model have too many inputs for induction (the limit is %,d). %s"
-                            .formatted(limit, space.advice()));
+                            .formatted(maxEvaluations, space.sizeReductionAdvice()));
         }
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 ///
 /// Numbers are raised or lowered. Lists of distinct integers, such as the identifiers on a ring,
 /// are extended and shuffled. Variations that the model rejects are omitted.
-public record NearbyBounds(Instance base) {
-    private static final int SHUFFLED_INSTANCES = 36;
+public record NearbyBounds(Instance baseInstance) {
+    private static final int SHUFFLED_INSTANCE_COUNT = 36;
 
     /// The numbers of elements that shuffled lists gain. The short lists come first, because
     /// induction is checked on the first instances.
@@ -34,43 +34,49 @@ public record NearbyBounds(Instance base) {
 
     /// Returns the instances in which one bound is raised by one.
     private List<Instance> largerInstances() {
-        return instances(
+        return instantiateAll(
                         adjustableBoundNames().stream()
-                                .map(name -> adjustedSettings(Map.of(name, 1), 1)))
+                                .map(boundName -> adjustedSettings(Map.of(boundName, 1), 1)))
                 .limit(MAX_LARGER_INSTANCES)
                 .toList();
     }
 
     /// Returns the instances to learn from, in addition to the base.
-    public List<Instance> training() {
+    public List<Instance> trainingInstances() {
         var shuffledSettings =
-                IntStream.range(0, SHUFFLED_INSTANCES)
+                IntStream.range(0, SHUFFLED_INSTANCE_COUNT)
                         .mapToObj(i ->
                                 adjustedSettings(
                                         listIncrements(
                                                 LIST_SIZE_INCREMENTS
-                                                        .get(i < SHUFFLED_INSTANCES / 3 ? 0 : 1)
+                                                        .get(
+                                                                i < SHUFFLED_INSTANCE_COUNT / 3
+                                                                        ? 0
+                                                                        : 1)
                                                         .get(i % 3)),
                                         i + 2));
-        return distinct(Stream.concat(largerInstances().stream(), instances(shuffledSettings)))
+        return withDistinctBounds(
+                        Stream.concat(largerInstances().stream(), instantiateAll(shuffledSettings)))
                 .toList();
     }
 
     /// Returns instances that are not among the training instances, larger ones first.
-    public List<Instance> validation() {
-        var changes = new ArrayList<Map<String, Integer>>();
-        changes.add(Maps.toMap(adjustableBoundNames(), _ -> 1));
+    public List<Instance> validationInstances() {
+        var incrementMaps = new ArrayList<Map<String, Integer>>();
+        incrementMaps.add(Maps.toMap(adjustableBoundNames(), _ -> 1));
         for (int increment : new int[] {2, 3, -1, -2}) {
-            adjustableBoundNames().forEach(name -> changes.add(Map.of(name, increment)));
+            adjustableBoundNames()
+                    .forEach(boundName -> incrementMaps.add(Map.of(boundName, increment)));
         }
-        var trainingBounds = training().stream().map(Instance::bounds).toList();
-        return instances(changes.stream().map(change -> adjustedSettings(change, 0)))
+        var trainingBounds = trainingInstances().stream().map(Instance::bounds).toList();
+        return instantiateAll(
+                        incrementMaps.stream().map(increments -> adjustedSettings(increments, 0)))
                 .filter(instance -> !trainingBounds.contains(instance.bounds()))
                 .toList();
     }
 
     private Map<String, Object> boundValues() {
-        return BoundsType.valuesOf(base.bounds());
+        return BoundsType.valuesOf(baseInstance.bounds());
     }
 
     private List<String> adjustableBoundNames() {
@@ -97,20 +103,22 @@ public record NearbyBounds(Instance base) {
     private Map<String, String> adjustedSettings(Map<String, Integer> increments, int seed) {
         var settings = new LinkedHashMap<String, String>();
         boundValues()
-                .forEach((name, value) -> {
-                    var increment = increments.get(name);
+                .forEach((boundName, value) -> {
+                    var increment = increments.get(boundName);
                     settings.put(
-                            name,
+                            boundName,
                             BoundsType.setting(
-                                    increment == null ? value : adjusted(value, increment, seed)));
+                                    increment == null
+                                            ? value
+                                            : adjustedValue(value, increment, seed)));
                 });
         return settings;
     }
 
-    private static Object adjusted(Object value, int increment, int seed) {
+    private static Object adjustedValue(Object value, int increment, int seed) {
         if (value instanceof List<?> list) {
             var numbers = new ArrayList<Long>();
-            list.forEach(each -> numbers.add(((Number) each).longValue()));
+            list.forEach(element -> numbers.add(((Number) element).longValue()));
             while (numbers.size() < list.size() + increment) {
                 numbers.add(Collections.max(numbers) + 1);
             }
@@ -121,21 +129,23 @@ public record NearbyBounds(Instance base) {
         return number + increment > 0 ? number + increment : number;
     }
 
-    private Stream<Instance> instances(Stream<Map<String, String>> settings) {
-        return distinct(settings.flatMap(this::instantiate));
+    private Stream<Instance> instantiateAll(Stream<Map<String, String>> settings) {
+        return withDistinctBounds(settings.flatMap(this::instantiate));
     }
 
-    private Stream<Instance> distinct(Stream<Instance> instances) {
-        var seen = new HashSet<>(Set.of(base.bounds()));
-        return instances.filter(instance -> seen.add(instance.bounds()));
+    private Stream<Instance> withDistinctBounds(Stream<Instance> instances) {
+        var seenBounds = new HashSet<>(Set.of(baseInstance.bounds()));
+        return instances.filter(instance -> seenBounds.add(instance.bounds()));
     }
 
     private Stream<Instance> instantiate(Map<String, String> settings) {
         try {
             var adjustedInstance =
-                    base.model().within(settings, Optional.of(base.setup().network()));
+                    baseInstance
+                            .model()
+                            .within(settings, Optional.of(baseInstance.setup().network()));
             var setup =
-                    base.setup().ghost().isPresent()
+                    baseInstance.setup().ghost().isPresent()
                             ? adjustedInstance.setup()
                             : adjustedInstance.setup().withoutGhost();
             var instance =
@@ -146,7 +156,9 @@ public record NearbyBounds(Instance base) {
                             adjustedInstance.hosts(),
                             adjustedInstance.actions(),
                             adjustedInstance.domains());
-            return new Walker(instance).initial().isEmpty() ? Stream.empty() : Stream.of(instance);
+            return new StateWalker(instance).initialStates().isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(instance);
         } catch (RuntimeException _) {
             return Stream.empty(); // The model's own code rejects these bounds.
         }

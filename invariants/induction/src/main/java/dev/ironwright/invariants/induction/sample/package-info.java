@@ -1,4 +1,4 @@
-/// Collects reachable states, from which domains and lemmas are derived. See [Sample].
+/// Collects reachable states, from which domains and lemmas are derived. See [StateSample].
 @NullMarked
 package dev.ironwright.invariants.induction.sample;
 

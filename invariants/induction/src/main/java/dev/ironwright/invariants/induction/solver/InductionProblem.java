@@ -8,7 +8,7 @@ import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
 import dev.ironwright.invariants.induction.formula.Formula;
-import dev.ironwright.invariants.induction.moves.Escape;
+import dev.ironwright.invariants.induction.moves.DomainViolation;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.Constraint;
@@ -36,13 +36,13 @@ public final class InductionProblem {
     private static final int MAX_OUT_OF_DOMAIN_STEPS = 200;
 
     /// Running an action costs about as much as evaluating a claim this many times.
-    private static final int COST_OF_A_STEP = 10;
+    private static final int CLAIM_EVALUATIONS_PER_STEP = 10;
 
     private final StateSpace space;
     private final TransitionSet transitions;
     private final ObservedValues observedValues;
-    private final Map<String, ClaimEncoder> encoders = new LinkedHashMap<>();
-    private final Map<String, Formula> violations = new HashMap<>();
+    private final Map<String, ClaimEncoder> encodersByClaim = new LinkedHashMap<>();
+    private final Map<String, Formula> violationsByClaim = new HashMap<>();
     private final Map<String, String> unsupportedReasons = new LinkedHashMap<>();
     private final Supplier<StepSolver> solver;
 
@@ -52,19 +52,21 @@ public final class InductionProblem {
     public InductionProblem(
             Instance instance, ObservedValues observedValues, InductionLimits limits) {
         this.observedValues = observedValues;
-        space = new StateSpace(instance, observedValues, limits.values());
-        int largestDomainSize = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
-        int maxDomainSize = space.slots() == 1 ? MAX_SINGLE_DOMAIN_SIZE : MAX_DERIVED_DOMAIN_SIZE;
+        space = new StateSpace(instance, observedValues, limits.maxValuesPerType());
+        int largestDomainSize =
+                IntStream.range(0, space.slotCount()).map(space::domainSize).max().orElse(0);
+        int maxDomainSize =
+                space.slotCount() == 1 ? MAX_SINGLE_DOMAIN_SIZE : MAX_DERIVED_DOMAIN_SIZE;
         if (largestDomainSize > maxDomainSize
-                && limits.values() > maxDomainSize
-                && !space.derived().isEmpty()) {
+                && limits.maxValuesPerType() > maxDomainSize
+                && !space.derivedDomains().isEmpty()) {
             throw new InductionException(
-                    "the domains are too large for induction. " + space.advice());
+                    "the domains are too large for induction. " + space.sizeReductionAdvice());
         }
-        transitions = new TransitionSet(space, limits.tuples() / COST_OF_A_STEP);
+        transitions = new TransitionSet(space, limits.maxBindings() / CLAIM_EVALUATIONS_PER_STEP);
         if (space.hasOnlyReachableStates()) {
             throw new InductionException(
-                    "the state has too many values for induction. " + space.advice());
+                    "the state has too many values for induction. " + space.sizeReductionAdvice());
         }
         solver = Suppliers.memoize(() -> new StepSolver(space, transitions));
         for (var claim : instance.model().claims()) {
@@ -72,7 +74,8 @@ public final class InductionProblem {
                     || claim.is(Witnessed.class)
                     || claim.is(Constraint.class)) {
                 try {
-                    encoders.put(claim.name(), new ClaimEncoder(space, claim, limits.tuples()));
+                    encodersByClaim.put(
+                            claim.name(), new ClaimEncoder(space, claim, limits.maxBindings()));
                 } catch (InductionException e) {
                     unsupportedReasons.put(claim.name(), String.valueOf(e.getMessage()));
                 }
@@ -83,40 +86,46 @@ public final class InductionProblem {
     /// Prepares an instance with the largest domains for which the most claims can be encoded.
     ///
     /// @throws InductionException if the instance is too large even for the observed values
-    public static InductionProblem fitting(
+    public static InductionProblem withLargestDomains(
             Instance instance, ObservedValues observedValues, InductionLimits limits) {
-        InductionProblem best = null;
-        InductionException failure = null;
+        InductionProblem bestProblem = null;
+        InductionException firstFailure = null;
         for (int valueLimit :
-                new int[] {limits.values(), Math.min(limits.values(), REDUCED_DOMAIN_SIZE), 0}) {
+                new int[] {
+                    limits.maxValuesPerType(),
+                    Math.min(limits.maxValuesPerType(), REDUCED_DOMAIN_SIZE),
+                    0
+                }) {
             try {
                 var problem =
                         new InductionProblem(
-                                instance, observedValues, limits.withValues(valueLimit));
-                if (best == null
-                        || problem.unsupportedReasons.size() < best.unsupportedReasons.size()) {
-                    best = problem;
+                                instance, observedValues, limits.withMaxValuesPerType(valueLimit));
+                if (bestProblem == null
+                        || problem.unsupportedReasons.size()
+                                < bestProblem.unsupportedReasons.size()) {
+                    bestProblem = problem;
                 }
                 // Domains that the model declares in full are restricted only if the steps require
                 // it.
-                if (best.unsupportedReasons.isEmpty() || best.space.derived().isEmpty()) {
+                if (bestProblem.unsupportedReasons.isEmpty()
+                        || bestProblem.space.derivedDomains().isEmpty()) {
                     break;
                 }
             } catch (InductionException e) {
-                failure = failure == null ? e : failure;
+                firstFailure = firstFailure == null ? e : firstFailure;
             }
         }
-        if (best == null) {
-            throw Objects.requireNonNull(failure);
+        if (bestProblem == null) {
+            throw Objects.requireNonNull(firstFailure);
         }
-        return best;
+        return bestProblem;
     }
 
     public StateSpace space() {
         return space;
     }
 
-    public TransitionSet moves() {
+    public TransitionSet transitions() {
         return transitions;
     }
 
@@ -125,89 +134,95 @@ public final class InductionProblem {
     }
 
     /// Returns the condition that a state violates a claim, or nothing if it is unsupported.
-    public Optional<Formula> violation(String claim) {
-        var encoder = encoders.get(claim);
-        if (encoder != null && !unsupportedReasons.containsKey(claim)) {
+    public Optional<Formula> violationFormula(String claimName) {
+        var encoder = encodersByClaim.get(claimName);
+        if (encoder != null && !unsupportedReasons.containsKey(claimName)) {
             try {
-                violations.computeIfAbsent(claim, _ -> encoder.violation());
+                violationsByClaim.computeIfAbsent(claimName, _ -> encoder.encodeViolation());
             } catch (InductionException e) {
-                unsupportedReasons.put(claim, String.valueOf(e.getMessage()));
+                unsupportedReasons.put(claimName, String.valueOf(e.getMessage()));
             }
         }
-        return Optional.ofNullable(violations.get(claim));
+        return Optional.ofNullable(violationsByClaim.get(claimName));
     }
 
-    /// Returns the reason why a claim has no [#violation].
-    public String refusal(String claim) {
+    /// Returns the reason why a claim has no [#violationFormula].
+    public String unsupportedReason(String claimName) {
         return unsupportedReasons.getOrDefault(
-                claim, "claim " + claim + " does not apply to these bounds");
+                claimName, "claim " + claimName + " does not apply to these bounds");
     }
 
     /// Returns the violations of the supported constraints. Ignoring the others only adds states.
-    public List<Formula> constraints() {
+    public List<Formula> constraintViolations() {
         return space.instance().model().claims().stream()
                 .filter(claim -> claim.is(Constraint.class))
-                .flatMap(claim -> violation(claim.name()).stream())
+                .flatMap(claim -> violationFormula(claim.name()).stream())
                 .toList();
     }
 
     /// Returns the condition that a packet with a given message class is in flight twice.
-    public Formula secondCopy(Class<?> messageClass) {
-        var copies = new BitSet();
-        space.packets()
-                .filter(fact -> space.packet(fact).message().getClass() == messageClass)
-                .forEach(fact -> copies.set(fact + 1));
-        return Formula.any(copies);
+    public Formula secondCopyFormula(Class<?> messageClass) {
+        var secondCopyFacts = new BitSet();
+        space.packetFactIds()
+                .filter(factId -> space.packetOfFact(factId).message().getClass() == messageClass)
+                .forEach(factId -> secondCopyFacts.set(factId + 1));
+        return Formula.anyFactOf(secondCopyFacts);
     }
 
     /// Returns the query for a step of any action that satisfies a goal.
-    public Query step(List<Formula> assumedFalse, Formula goal) {
-        return new Query(
-                assumedFalse,
+    public SolverQuery stepQuery(List<Formula> excludedFormulas, Formula goal) {
+        return new SolverQuery(
+                excludedFormulas,
                 goal,
-                Optional.of(Set.copyOf(TransitionSet.actions(space.instance()))));
+                Optional.of(Set.copyOf(TransitionSet.actionNames(space.instance()))));
     }
 
     /// Returns whether larger derived domains would contain the result of an escaping step.
-    public boolean isWidenable(Escape escape) {
-        return !escape.values().isEmpty() && escape.values().stream().allMatch(space::isDeclared);
+    public boolean isWidenable(DomainViolation domainViolation) {
+        return !domainViolation.outOfDomainValues().isEmpty()
+                && domainViolation.outOfDomainValues().stream().allMatch(space::isInDeclaredDomain);
     }
 
     /// Records the values by which steps leave the derived domains under a hypothesis. Problems
     /// that are prepared afterwards include them.
     ///
     /// @return whether there were any
-    public boolean widen(List<Formula> hypothesis) {
-        var assumedFalse = new ArrayList<>(hypothesis);
-        boolean widened = false;
+    public boolean widenDomains(List<Formula> hypothesis) {
+        var excludedFormulas = new ArrayList<>(hypothesis);
+        boolean hasWidened = false;
         for (int i = 0; i < MAX_OUT_OF_DOMAIN_STEPS; i++) {
-            if (!(solver().solve(step(assumedFalse, Formula.ESCAPES))
-                    instanceof SolverResult.Found(var solverStep))) {
+            if (!(solver().solve(stepQuery(excludedFormulas, Formula.LEAVES_DOMAINS))
+                    instanceof SolverResult.Satisfiable(var solverStep))) {
                 break;
             }
-            var actions = Set.copyOf(TransitionSet.actions(space.instance()));
-            for (var step : transitions.from(solverStep.before(), actions).toList()) {
-                if (step.escape().isPresent()) {
-                    assumedFalse.add(inputCondition(step));
-                    if (isWidenable(step.escape().get())) {
-                        step.escape().get().values().forEach(observedValues::widen);
-                        widened = true;
+            var actionNames = Set.copyOf(TransitionSet.actionNames(space.instance()));
+            for (var step : transitions.stepsFrom(solverStep.stateBefore(), actionNames).toList()) {
+                if (step.domainViolation().isPresent()) {
+                    excludedFormulas.add(inputCondition(step));
+                    if (isWidenable(step.domainViolation().get())) {
+                        step.domainViolation()
+                                .get()
+                                .outOfDomainValues()
+                                .forEach(observedValues::addToDomains);
+                        hasWidened = true;
                     }
                 }
             }
         }
-        return widened;
+        return hasWidened;
     }
 
     private Formula inputCondition(FactStep step) {
-        var move = step.move().orElseThrow();
-        var conjuncts = new ArrayList<>(List.of(move.guard()));
-        if (move.escape().isEmpty()) {
-            conjuncts.add(Formula.fact(step.before().nextSetBit(space.first(space.ghostSlot()))));
+        var transition = step.transition().orElseThrow();
+        var conjuncts = new ArrayList<>(List.of(transition.guard()));
+        if (transition.domainViolation().isEmpty()) {
+            conjuncts.add(
+                    Formula.ofFact(
+                            step.stateBefore().nextSetBit(space.firstFactId(space.ghostSlot()))));
         }
-        move.before().forEach(fact -> conjuncts.add(Formula.fact(fact)));
-        if (move.label().received() >= 0) {
-            conjuncts.add(Formula.fact(move.label().received()));
+        transition.factsBefore().forEach(factId -> conjuncts.add(Formula.ofFact(factId)));
+        if (transition.signature().receivedFactId() >= 0) {
+            conjuncts.add(Formula.ofFact(transition.signature().receivedFactId()));
         }
         return Formula.and(conjuncts);
     }

@@ -36,68 +36,81 @@ final class StepEncoding {
     private static final int MAX_REDUNDANT_CLAUSES = 1_000_000;
 
     private final StateSpace space;
-    private final Clauses clauses;
+    private final SatProblem satProblem;
     private final int[] literalsBefore;
     private final int[] literalsAfter;
     private final int[] slotChangedLiterals;
     private final int idleLiteral;
     private final int outOfDomainLiteral;
-    private final Map<TransitionSignature, Integer> labelLiterals = new LinkedHashMap<>();
+    private final Map<TransitionSignature, Integer> signatureLiterals = new LinkedHashMap<>();
     private final Map<String, Integer> actionLiterals = new HashMap<>();
     private final Map<Gate, Integer> gateLiterals = new HashMap<>();
     private final Map<Gate, Integer> membershipLiterals = new HashMap<>();
-    private long redundantClauses;
+    private long redundantClauseCount;
 
     /// A literal that implies that a formula has a value, before or after the step.
-    private record Gate(Formula formula, boolean next, boolean value) {}
+    private record Gate(Formula formula, boolean isAfterStep, boolean truthValue) {}
 
-    StepEncoding(StateSpace space, TransitionSet moves, Clauses clauses) {
+    StepEncoding(StateSpace space, TransitionSet transitions, SatProblem satProblem) {
         this.space = space;
-        this.clauses = clauses;
+        this.satProblem = satProblem;
         literalsBefore = new int[space.size()];
         literalsAfter = new int[space.size()];
-        slotChangedLiterals = new int[space.slots()];
-        idleLiteral = clauses.variable();
-        moves.byLabel().keySet().forEach(label -> labelLiterals.put(label, clauses.variable()));
-        clauses.exactlyOne(
-                Ints.concat(new int[] {idleLiteral}, Ints.toArray(labelLiterals.values())));
-        for (var action : TransitionSet.actions(space.instance())) {
-            actionLiterals.put(action, anyLabel(label -> label.action().equals(action)));
+        slotChangedLiterals = new int[space.slotCount()];
+        idleLiteral = satProblem.newVariable();
+        transitions
+                .transitionsBySignature()
+                .keySet()
+                .forEach(signature -> signatureLiterals.put(signature, satProblem.newVariable()));
+        satProblem.requireExactlyOne(
+                Ints.concat(new int[] {idleLiteral}, Ints.toArray(signatureLiterals.values())));
+        for (var actionName : TransitionSet.actionNames(space.instance())) {
+            actionLiterals.put(
+                    actionName,
+                    anySignatureLiteral(signature -> signature.actionName().equals(actionName)));
         }
-        for (int slot = 0; slot < space.slots(); slot++) {
-            encodeSlot(slot, moves.ghost());
+        for (int slot = 0; slot < space.slotCount(); slot++) {
+            encodeSlot(slot, transitions.ghostUpdates());
         }
         encodePackets();
-        moves.byLabel().forEach(this::encodeMoves);
+        transitions.transitionsBySignature().forEach(this::encodeTransitions);
         outOfDomainLiteral =
-                clauses.or(anyLabel(TransitionSignature::escapes), encodeGhost(moves.ghost()));
+                satProblem.orLiteral(
+                        anySignatureLiteral(TransitionSignature::leavesDomains),
+                        encodeGhostUpdates(transitions.ghostUpdates()));
     }
 
-    private int label(TransitionSignature label) {
-        return Objects.requireNonNull(labelLiterals.get(label));
+    private int signatureLiteral(TransitionSignature signature) {
+        return Objects.requireNonNull(signatureLiterals.get(signature));
     }
 
-    private int anyLabel(Predicate<TransitionSignature> isIncluded) {
-        return anyOf(labelLiterals.keySet().stream().filter(isIncluded).toList());
+    private int anySignatureLiteral(Predicate<TransitionSignature> isIncluded) {
+        return anyChosenLiteral(signatureLiterals.keySet().stream().filter(isIncluded).toList());
     }
 
-    private int anyOf(Collection<TransitionSignature> selectedLabels) {
-        return clauses.or(selectedLabels.stream().mapToInt(this::label).toArray());
+    private int anyChosenLiteral(Collection<TransitionSignature> selectedSignatures) {
+        return satProblem.orLiteral(
+                selectedSignatures.stream().mapToInt(this::signatureLiteral).toArray());
     }
 
-    private void encodeSlot(int slot, GhostUpdates ghost) {
+    private void encodeSlot(int slot, GhostUpdates ghostUpdates) {
         slotChangedLiterals[slot] =
                 slot == space.ghostSlot()
-                        ? anyOf(ghost.tables().keySet())
-                        : anyLabel(label -> label.slots().contains(slot));
-        for (int fact : space.factsOf(slot).toArray()) {
-            literalsBefore[fact] = clauses.variable();
-            literalsAfter[fact] = clauses.variable();
-            clauses.add(slotChangedLiterals[slot], -literalsBefore[fact], literalsAfter[fact]);
-            clauses.add(slotChangedLiterals[slot], literalsBefore[fact], -literalsAfter[fact]);
+                        ? anyChosenLiteral(ghostUpdates.updateTables().keySet())
+                        : anySignatureLiteral(
+                                signature -> signature.accessedSlots().contains(slot));
+        for (int factId : space.factIdsOf(slot).toArray()) {
+            literalsBefore[factId] = satProblem.newVariable();
+            literalsAfter[factId] = satProblem.newVariable();
+            satProblem.addClause(
+                    slotChangedLiterals[slot], -literalsBefore[factId], literalsAfter[factId]);
+            satProblem.addClause(
+                    slotChangedLiterals[slot], literalsBefore[factId], -literalsAfter[factId]);
         }
-        clauses.exactlyOne(space.factsOf(slot).map(fact -> literalsBefore[fact]).toArray());
-        clauses.exactlyOne(space.factsOf(slot).map(fact -> literalsAfter[fact]).toArray());
+        satProblem.requireExactlyOne(
+                space.factIdsOf(slot).map(factId -> literalsBefore[factId]).toArray());
+        satProblem.requireExactlyOne(
+                space.factIdsOf(slot).map(factId -> literalsAfter[factId]).toArray());
     }
 
     /// Encodes how a step changes the packets in flight. Each packet has zero, one or "at
@@ -108,144 +121,175 @@ final class StepEncoding {
         var sendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
         var doubleSendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
         var consumersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
-        for (var label : labelLiterals.keySet()) {
-            var sent = new HashSet<Integer>();
-            label.sent()
+        for (var signature : signatureLiterals.keySet()) {
+            var sentByStep = new HashSet<Integer>();
+            signature
+                    .sentFactIds()
                     .forEach(it ->
-                            (sent.add(it) ? sendersByPacket : doubleSendersByPacket)
-                                    .put(it, label));
-            if (label.consumes()) {
-                consumersByPacket.put(label.received(), label);
+                            (sentByStep.add(it) ? sendersByPacket : doubleSendersByPacket)
+                                    .put(it, signature));
+            if (signature.consumesPacket()) {
+                consumersByPacket.put(signature.receivedFactId(), signature);
             }
         }
-        boolean countsCopies = space.instance().setup().network().consumes();
-        for (int packet : space.packets().toArray()) {
-            int inFlight = clauses.variable();
-            int secondCopy = countsCopies ? clauses.variable() : clauses.constant(false);
-            clauses.add(-secondCopy, inFlight);
-            int sent = anyOf(sendersByPacket.get(packet));
-            int consumed = anyOf(consumersByPacket.get(packet));
-            int remainsInFlight = clauses.or(secondCopy, clauses.and(inFlight, -consumed));
-            literalsBefore[packet] = inFlight;
-            literalsBefore[packet + 1] = secondCopy;
-            literalsAfter[packet] = clauses.or(sent, remainsInFlight);
-            literalsAfter[packet + 1] =
-                    countsCopies
-                            ? clauses.or(
-                                    anyOf(doubleSendersByPacket.get(packet)),
-                                    clauses.and(sent, remainsInFlight),
-                                    clauses.and(secondCopy, -consumed))
-                            : secondCopy;
+        boolean countsPacketCopies = space.instance().setup().network().consumes();
+        for (int packetId : space.packetFactIds().toArray()) {
+            int inFlightLiteral = satProblem.newVariable();
+            int secondCopyLiteral =
+                    countsPacketCopies
+                            ? satProblem.newVariable()
+                            : satProblem.constantLiteral(false);
+            satProblem.addClause(-secondCopyLiteral, inFlightLiteral);
+            int sentByStep = anyChosenLiteral(sendersByPacket.get(packetId));
+            int consumedLiteral = anyChosenLiteral(consumersByPacket.get(packetId));
+            int stillInFlightLiteral =
+                    satProblem.orLiteral(
+                            secondCopyLiteral,
+                            satProblem.andLiteral(inFlightLiteral, -consumedLiteral));
+            literalsBefore[packetId] = inFlightLiteral;
+            literalsBefore[packetId + 1] = secondCopyLiteral;
+            literalsAfter[packetId] = satProblem.orLiteral(sentByStep, stillInFlightLiteral);
+            literalsAfter[packetId + 1] =
+                    countsPacketCopies
+                            ? satProblem.orLiteral(
+                                    anyChosenLiteral(doubleSendersByPacket.get(packetId)),
+                                    satProblem.andLiteral(sentByStep, stillInFlightLiteral),
+                                    satProblem.andLiteral(secondCopyLiteral, -consumedLiteral))
+                            : secondCopyLiteral;
         }
     }
 
-    private void encodeMoves(TransitionSignature label, List<LocalTransition> moves) {
-        int chosenLiteral = label(label);
-        if (label.received() >= 0) {
-            clauses.add(-chosenLiteral, literalsBefore[label.received()]);
+    private void encodeTransitions(
+            TransitionSignature signature, List<LocalTransition> transitions) {
+        int chosenLiteral = signatureLiteral(signature);
+        if (signature.receivedFactId() >= 0) {
+            satProblem.addClause(-chosenLiteral, literalsBefore[signature.receivedFactId()]);
         }
-        var guard = moves.getFirst().guard();
-        if (label.slots().length() == 1
-                && moves.stream().allMatch(it -> it.guard().equals(guard))) {
+        var guard = transitions.getFirst().guard();
+        if (signature.accessedSlots().length() == 1
+                && transitions.stream().allMatch(it -> it.guard().equals(guard))) {
             // The usual case needs no variable for each move.
-            clauses.add(-chosenLiteral, literal(guard, false, true));
-            var results = Multimaps.index(moves, move -> move.before().get(0)).asMap();
+            satProblem.addClause(-chosenLiteral, literalFor(guard, false, true));
+            var transitionsBySourceFact =
+                    Multimaps.index(transitions, transition -> transition.factsBefore().get(0))
+                            .asMap();
             var enablingValues = new BitSet();
-            results.keySet().forEach(enablingValues::set);
-            clauses.add(-chosenLiteral, literal(Formula.any(enablingValues), false, true));
-            results.forEach((fact, group) ->
-                    clauses.implies(
+            transitionsBySourceFact.keySet().forEach(enablingValues::set);
+            satProblem.addClause(
+                    -chosenLiteral, literalFor(Formula.anyFactOf(enablingValues), false, true));
+            transitionsBySourceFact.forEach((factId, transitionsFromFact) ->
+                    satProblem.addImplication(
                             chosenLiteral,
                             IntStream.concat(
-                                    IntStream.of(-literalsBefore[fact]),
-                                    group.stream()
-                                            .mapToInt(
-                                                    move -> literalsAfter[move.after().get(0)]))));
+                                    IntStream.of(-literalsBefore[factId]),
+                                    transitionsFromFact.stream()
+                                            .mapToInt(transition ->
+                                                    literalsAfter[
+                                                            transition.factsAfter().get(0)]))));
             var sourcesByNewValue = LinkedHashMultimap.<Integer, Integer>create();
-            moves.forEach(move -> sourcesByNewValue.put(move.after().get(0), move.before().get(0)));
-            encodeSources(chosenLiteral, label.slots().get(0), sourcesByNewValue);
+            transitions.forEach(transition ->
+                    sourcesByNewValue.put(
+                            transition.factsAfter().get(0), transition.factsBefore().get(0)));
+            encodePredecessorValues(
+                    chosenLiteral, signature.accessedSlots().get(0), sourcesByNewValue);
             return;
         }
-        clauses.implies(
-                chosenLiteral, Arrays.stream(moves.stream().mapToInt(this::encodeMove).toArray()));
+        satProblem.addImplication(
+                chosenLiteral,
+                Arrays.stream(transitions.stream().mapToInt(this::encodeTransition).toArray()));
     }
 
     /// Adds redundant clauses which say that a state variable's new value implies one of the
     /// old values that lead to it. They let the solver rule out many values by propagation
     /// instead of trying each one.
-    private void encodeSources(
+    private void encodePredecessorValues(
             int chosenLiteral, int slot, Multimap<Integer, Integer> sourcesByNewValue) {
-        if (redundantClauses > MAX_REDUNDANT_CLAUSES) {
+        if (redundantClauseCount > MAX_REDUNDANT_CLAUSES) {
             return;
         }
-        redundantClauses += space.size(slot);
+        redundantClauseCount += space.domainSize(slot);
         var impossibleValues = new BitSet();
-        for (int fact : space.factsOf(slot).toArray()) {
-            if (sourcesByNewValue.containsKey(fact)) {
-                clauses.implies(
+        for (int factId : space.factIdsOf(slot).toArray()) {
+            if (sourcesByNewValue.containsKey(factId)) {
+                satProblem.addImplication(
                         chosenLiteral,
                         IntStream.concat(
-                                IntStream.of(-literalsAfter[fact]),
-                                sourcesByNewValue.get(fact).stream()
-                                        .mapToInt(source -> literalsBefore[source])));
+                                IntStream.of(-literalsAfter[factId]),
+                                sourcesByNewValue.get(factId).stream()
+                                        .mapToInt(sourceFactId -> literalsBefore[sourceFactId])));
             } else {
-                impossibleValues.set(fact);
+                impossibleValues.set(factId);
             }
         }
-        clauses.add(-chosenLiteral, literal(Formula.any(impossibleValues), true, false));
+        satProblem.addClause(
+                -chosenLiteral, literalFor(Formula.anyFactOf(impossibleValues), true, false));
     }
 
-    private int encodeMove(LocalTransition move) {
-        int takenLiteral = clauses.variable();
-        move.before().forEach(fact -> clauses.add(-takenLiteral, literalsBefore[fact]));
-        move.after().forEach(fact -> clauses.add(-takenLiteral, literalsAfter[fact]));
-        clauses.add(-takenLiteral, literal(move.guard(), false, true));
+    private int encodeTransition(LocalTransition transition) {
+        int takenLiteral = satProblem.newVariable();
+        transition
+                .factsBefore()
+                .forEach(factId -> satProblem.addClause(-takenLiteral, literalsBefore[factId]));
+        transition
+                .factsAfter()
+                .forEach(factId -> satProblem.addClause(-takenLiteral, literalsAfter[factId]));
+        satProblem.addClause(-takenLiteral, literalFor(transition.guard(), false, true));
         return takenLiteral;
     }
 
     /// Encodes the updates of the ghost variables. Returns a literal that is true if an update
     /// fails or produces a value outside their domain.
-    private int encodeGhost(GhostUpdates ghost) {
-        var byTable = new LinkedHashMap<ImmutableIntArray, List<TransitionSignature>>();
-        ghost.tables()
-                .forEach((label, table) ->
-                        byTable.computeIfAbsent(table, _ -> new ArrayList<>()).add(label));
+    private int encodeGhostUpdates(GhostUpdates ghostUpdates) {
+        var signaturesByUpdateTable =
+                new LinkedHashMap<ImmutableIntArray, List<TransitionSignature>>();
+        ghostUpdates
+                .updateTables()
+                .forEach((signature, updateTable) ->
+                        signaturesByUpdateTable
+                                .computeIfAbsent(updateTable, _ -> new ArrayList<>())
+                                .add(signature));
         var outOfDomainLiterals = new ArrayList<Integer>();
-        byTable.forEach((table, group) -> {
-            int chosenLiteral = anyOf(group);
-            int first = space.first(space.ghostSlot());
+        signaturesByUpdateTable.forEach((updateTable, signatures) -> {
+            int chosenLiteral = anyChosenLiteral(signatures);
+            int firstGhostFactId = space.firstFactId(space.ghostSlot());
             var outOfDomainSources = new ArrayList<Integer>();
             var sourcesByNewValue = LinkedHashMultimap.<Integer, Integer>create();
-            for (int i = 0; i < table.length(); i++) {
-                if (table.get(i) < 0) {
-                    outOfDomainSources.add(literalsBefore[first + i]);
+            for (int i = 0; i < updateTable.length(); i++) {
+                if (updateTable.get(i) < 0) {
+                    outOfDomainSources.add(literalsBefore[firstGhostFactId + i]);
                 }
                 // After an escape the value is irrelevant, so it stays as it is.
-                int next = table.get(i) < 0 ? first + i : table.get(i);
-                clauses.add(-chosenLiteral, -literalsBefore[first + i], literalsAfter[next]);
-                sourcesByNewValue.put(next, first + i);
+                int nextFactId = updateTable.get(i) < 0 ? firstGhostFactId + i : updateTable.get(i);
+                satProblem.addClause(
+                        -chosenLiteral,
+                        -literalsBefore[firstGhostFactId + i],
+                        literalsAfter[nextFactId]);
+                sourcesByNewValue.put(nextFactId, firstGhostFactId + i);
             }
-            encodeSources(chosenLiteral, space.ghostSlot(), sourcesByNewValue);
+            encodePredecessorValues(chosenLiteral, space.ghostSlot(), sourcesByNewValue);
             outOfDomainLiterals.add(
-                    clauses.and(chosenLiteral, clauses.or(Ints.toArray(outOfDomainSources))));
+                    satProblem.andLiteral(
+                            chosenLiteral, satProblem.orLiteral(Ints.toArray(outOfDomainSources))));
         });
-        return clauses.or(Ints.toArray(outOfDomainLiterals));
+        return satProblem.orLiteral(Ints.toArray(outOfDomainLiterals));
     }
 
-    int idle() {
+    int idleLiteral() {
         return idleLiteral;
     }
 
     /// Returns the literal of each action.
-    Map<String, Integer> actions() {
+    Map<String, Integer> actionLiterals() {
         return actionLiterals;
     }
 
     /// Returns the state before the step in the last solution.
-    BitSet solution() {
+    BitSet solutionState() {
         var state = new BitSet();
-        for (int fact = 0; fact < literalsBefore.length; fact++) {
-            state.set(fact, literalsBefore[fact] > 0 && clauses.value(literalsBefore[fact]));
+        for (int factId = 0; factId < literalsBefore.length; factId++) {
+            state.set(
+                    factId,
+                    literalsBefore[factId] > 0 && satProblem.solutionValue(literalsBefore[factId]));
         }
         return state;
     }
@@ -253,102 +297,115 @@ final class StepEncoding {
     /// Returns a literal that implies that a formula has the given value. The converse is not
     /// encoded, so the clauses are satisfiable whenever the literal is not assumed.
     ///
-    /// @param next whether to evaluate the formula after the step
-    int literal(Formula formula, boolean next, boolean value) {
-        var key = new Gate(formula, next, value);
-        var cached = gateLiterals.get(key);
-        if (cached != null) {
-            return cached;
+    /// @param isAfterStep whether to evaluate the formula after the step
+    int literalFor(Formula formula, boolean isAfterStep, boolean truthValue) {
+        var gateKey = new Gate(formula, isAfterStep, truthValue);
+        var cachedLiteral = gateLiterals.get(gateKey);
+        if (cachedLiteral != null) {
+            return cachedLiteral;
         }
         var operands = formula.operands();
         int literal =
                 switch (formula.operator()) {
-                    case ANY -> any(formula, next, value);
-                    case NOT -> literal(operands.getFirst(), next, !value);
-                    case AND -> gate(literals(operands, next, value), value);
-                    case OR -> gate(literals(operands, next, value), !value);
+                    case ANY -> anyFactLiteral(formula, isAfterStep, truthValue);
+                    case NOT -> literalFor(operands.getFirst(), isAfterStep, !truthValue);
+                    case AND ->
+                            encodeGate(literalsFor(operands, isAfterStep, truthValue), truthValue);
+                    case OR ->
+                            encodeGate(literalsFor(operands, isAfterStep, truthValue), !truthValue);
                     case NEXT ->
-                            gate(
+                            encodeGate(
                                     new int[] {
-                                        value ? -outOfDomainLiteral : outOfDomainLiteral,
-                                        literal(operands.getFirst(), true, value)
+                                        truthValue ? -outOfDomainLiteral : outOfDomainLiteral,
+                                        literalFor(operands.getFirst(), true, truthValue)
                                     },
-                                    value);
-                    case ESCAPES -> value ? outOfDomainLiteral : -outOfDomainLiteral;
+                                    truthValue);
+                    case ESCAPES -> truthValue ? outOfDomainLiteral : -outOfDomainLiteral;
                 };
-        gateLiterals.put(key, literal);
+        gateLiterals.put(gateKey, literal);
         return literal;
     }
 
-    private int[] literals(List<Formula> formulas, boolean next, boolean value) {
-        return formulas.stream().mapToInt(each -> literal(each, next, value)).toArray();
+    private int[] literalsFor(List<Formula> formulas, boolean isAfterStep, boolean truthValue) {
+        return formulas.stream()
+                .mapToInt(formula -> literalFor(formula, isAfterStep, truthValue))
+                .toArray();
     }
 
     /// Returns a literal that implies the conjunction of the operands if `isConjunction` is
     /// set, and their disjunction otherwise.
-    private int gate(int[] operands, boolean isConjunction) {
+    private int encodeGate(int[] operands, boolean isConjunction) {
         if (operands.length < 2) {
-            return operands.length == 0 ? clauses.constant(isConjunction) : operands[0];
+            return operands.length == 0 ? satProblem.constantLiteral(isConjunction) : operands[0];
         }
-        int gate = clauses.variable();
+        int gateLiteral = satProblem.newVariable();
         if (isConjunction) {
-            Arrays.stream(operands).forEach(operand -> clauses.add(-gate, operand));
+            Arrays.stream(operands).forEach(operand -> satProblem.addClause(-gateLiteral, operand));
         } else {
-            clauses.implies(gate, Arrays.stream(operands));
+            satProblem.addImplication(gateLiteral, Arrays.stream(operands));
         }
-        return gate;
+        return gateLiteral;
     }
 
-    private int any(Formula formula, boolean next, boolean value) {
-        var bySlot = new LinkedHashMap<Integer, BitSet>();
-        formula.facts()
-                .forEach(fact ->
-                        bySlot.computeIfAbsent(space.slotOf(fact), _ -> new BitSet()).set(fact));
-        if (bySlot.size() > 1) {
-            return literal(
-                    Formula.or(bySlot.values().stream().map(Formula::any).toList()), next, value);
+    private int anyFactLiteral(Formula formula, boolean isAfterStep, boolean truthValue) {
+        var factsBySlot = new LinkedHashMap<Integer, BitSet>();
+        formula.factIds()
+                .forEach(factId ->
+                        factsBySlot
+                                .computeIfAbsent(space.slotOf(factId), _ -> new BitSet())
+                                .set(factId));
+        if (factsBySlot.size() > 1) {
+            return literalFor(
+                    Formula.or(factsBySlot.values().stream().map(Formula::anyFactOf).toList()),
+                    isAfterStep,
+                    truthValue);
         }
-        int slot = bySlot.firstEntry().getKey();
+        int slot = factsBySlot.firstEntry().getKey();
         if (slot >= 0) {
-            int membership = membershipLiteral(slot, bySlot.firstEntry().getValue(), next);
-            return value ? membership : -membership;
+            int membershipLiteral =
+                    membershipLiteral(slot, factsBySlot.firstEntry().getValue(), isAfterStep);
+            return truthValue ? membershipLiteral : -membershipLiteral;
         }
-        int[] facts = next ? literalsAfter : literalsBefore;
-        return gate(formula.facts().map(it -> value ? facts[it] : -facts[it]).toArray(), !value);
+        int[] factLiterals = isAfterStep ? literalsAfter : literalsBefore;
+        return encodeGate(
+                formula.factIds()
+                        .map(it -> truthValue ? factLiterals[it] : -factLiterals[it])
+                        .toArray(),
+                !truthValue);
     }
 
     /// Returns a literal that is true exactly if state variable `slot` has one of the given
     /// values, before or after the step. Assigning the literal either way narrows the
     /// variable's values by unit propagation.
-    private int membershipLiteral(int slot, BitSet values, boolean next) {
-        int[] facts = next ? literalsAfter : literalsBefore;
-        if (values.cardinality() == 1) {
-            return facts[values.nextSetBit(0)];
+    private int membershipLiteral(int slot, BitSet valueFactIds, boolean isAfterStep) {
+        int[] factLiterals = isAfterStep ? literalsAfter : literalsBefore;
+        if (valueFactIds.cardinality() == 1) {
+            return factLiterals[valueFactIds.nextSetBit(0)];
         }
-        var otherValues = (BitSet) values.clone();
-        otherValues.flip(space.first(slot), space.first(slot + 1));
-        if (values.get(space.first(slot))) {
-            return otherValues.isEmpty()
-                    ? clauses.constant(true)
-                    : literal(Formula.any(otherValues), next, false);
+        var otherFactIds = (BitSet) valueFactIds.clone();
+        otherFactIds.flip(space.firstFactId(slot), space.firstFactId(slot + 1));
+        if (valueFactIds.get(space.firstFactId(slot))) {
+            return otherFactIds.isEmpty()
+                    ? satProblem.constantLiteral(true)
+                    : literalFor(Formula.anyFactOf(otherFactIds), isAfterStep, false);
         }
-        var key = new Gate(Formula.any(values), next, true);
-        var cached = membershipLiterals.get(key);
-        if (cached != null) {
-            return cached;
+        var gateKey = new Gate(Formula.anyFactOf(valueFactIds), isAfterStep, true);
+        var cachedLiteral = membershipLiterals.get(gateKey);
+        if (cachedLiteral != null) {
+            return cachedLiteral;
         }
-        int gate = clauses.variable();
-        clauses.implies(gate, values.stream().map(it -> facts[it]));
-        values.stream().forEach(it -> clauses.add(gate, -facts[it]));
-        clauses.implies(-gate, otherValues.stream().map(it -> facts[it]));
-        otherValues.stream().forEach(it -> clauses.add(-gate, -facts[it]));
-        membershipLiterals.put(key, gate);
-        if (next) {
+        int gateLiteral = satProblem.newVariable();
+        satProblem.addImplication(gateLiteral, valueFactIds.stream().map(it -> factLiterals[it]));
+        valueFactIds.stream().forEach(it -> satProblem.addClause(gateLiteral, -factLiterals[it]));
+        satProblem.addImplication(-gateLiteral, otherFactIds.stream().map(it -> factLiterals[it]));
+        otherFactIds.stream().forEach(it -> satProblem.addClause(-gateLiteral, -factLiterals[it]));
+        membershipLiterals.put(gateKey, gateLiteral);
+        if (isAfterStep) {
             // Redundant, but saves a case split over the values of an unchanged variable.
-            int membershipBefore = membershipLiteral(slot, values, false);
-            clauses.add(slotChangedLiterals[slot], -gate, membershipBefore);
-            clauses.add(slotChangedLiterals[slot], gate, -membershipBefore);
+            int membershipLiteralBefore = membershipLiteral(slot, valueFactIds, false);
+            satProblem.addClause(slotChangedLiterals[slot], -gateLiteral, membershipLiteralBefore);
+            satProblem.addClause(slotChangedLiterals[slot], gateLiteral, -membershipLiteralBefore);
         }
-        return gate;
+        return gateLiteral;
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.induction.solver;
 
 import com.google.common.primitives.Ints;
 
-import dev.ironwright.invariants.induction.domain.GlobalStates;
+import dev.ironwright.invariants.induction.domain.GlobalStateConverter;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 
 /// Answers queries about the steps of one instance with a single incremental SAT problem.
 public final class StepSolver {
-    private static final int SPARE_VARIABLES = 6_000;
+    private static final int SPARE_VARIABLE_COUNT = 6_000;
 
     /// The effort to show that a formula is not needed in a core. A proof from fewer formulas can
     /// take a hundred times as long as the original one.
-    private static final int CONFLICTS_PER_REMOVAL = 1_000;
+    private static final int MAX_CONFLICTS_PER_REMOVAL = 1_000;
 
     private final StateSpace space;
     private final TransitionSet transitions;
-    private Clauses clauses;
+    private SatProblem satProblem;
     private StepEncoding encoding;
     private int variableLimit = -1;
     private long callCount;
@@ -36,103 +36,110 @@ public final class StepSolver {
     StepSolver(StateSpace space, TransitionSet transitions) {
         this.space = space;
         this.transitions = transitions;
-        clauses = new Clauses();
-        encoding = new StepEncoding(space, transitions, clauses);
+        satProblem = new SatProblem();
+        encoding = new StepEncoding(space, transitions, satProblem);
     }
 
-    public long calls() {
+    public long callCount() {
         return callCount;
     }
 
     /// Solves a query. A solution is confirmed by evaluating the query on it.
-    public SolverResult solve(Query query) {
+    public SolverResult solve(SolverQuery query) {
         return solve(query, Long.MAX_VALUE).orElseThrow();
     }
 
-    private Optional<SolverResult> solve(Query query, long maxConflicts) {
+    private Optional<SolverResult> solve(SolverQuery query, long maxConflicts) {
         if (query.goal().isFalse()) {
-            return Optional.of(new SolverResult.Impossible(List.of()));
+            return Optional.of(new SolverResult.Unsatisfiable(List.of()));
         }
         discardUnusedClauses();
         callCount++;
         var assumptions = new LinkedHashSet<Integer>();
-        assumptions.add(query.actions().isPresent() ? -encoding.idle() : encoding.idle());
-        for (var action : TransitionSet.actions(space.instance())) {
-            if (query.actions()
-                    .filter(allowedActions -> !allowedActions.contains(action))
+        assumptions.add(
+                query.allowedActions().isPresent()
+                        ? -encoding.idleLiteral()
+                        : encoding.idleLiteral());
+        for (var actionName : TransitionSet.actionNames(space.instance())) {
+            if (query.allowedActions()
+                    .filter(allowedActions -> !allowedActions.contains(actionName))
                     .isPresent()) {
-                assumptions.add(-Objects.requireNonNull(encoding.actions().get(action)));
+                assumptions.add(-Objects.requireNonNull(encoding.actionLiterals().get(actionName)));
             }
         }
-        assumptions.add(encoding.literal(query.goal(), false, true));
-        query.excluded().forEach(formula -> assumptions.add(negation(formula)));
+        assumptions.add(encoding.literalFor(query.goal(), false, true));
+        query.excludedFormulas().forEach(formula -> assumptions.add(negationLiteral(formula)));
         if (variableLimit < 0) {
-            variableLimit = clauses.variables() * 3 / 2 + SPARE_VARIABLES;
+            variableLimit = satProblem.variableCount() * 3 / 2 + SPARE_VARIABLE_COUNT;
         }
-        return clauses.solve(Ints.toArray(assumptions), maxConflicts)
+        return satProblem
+                .solve(Ints.toArray(assumptions), maxConflicts)
                 .map(it -> toResult(query, it));
     }
 
-    private SolverResult toResult(Query query, boolean satisfiable) {
-        if (satisfiable) {
-            return new SolverResult.Found(
-                    evaluate(query, encoding.solution())
+    private SolverResult toResult(SolverQuery query, boolean isSatisfiable) {
+        if (isSatisfiable) {
+            return new SolverResult.Satisfiable(
+                    evaluateInState(query, encoding.solutionState())
                             .orElseThrow(() ->
                                     new IllegalStateException(
                                             "the solver's solution does not satisfy the query")));
         }
-        var core = clauses.core();
-        return new SolverResult.Impossible(
-                query.excluded().stream()
-                        .filter(formula -> core.contains(Math.abs(negation(formula))))
+        var unsatCore = satProblem.unsatCoreVariables();
+        return new SolverResult.Unsatisfiable(
+                query.excludedFormulas().stream()
+                        .filter(formula -> unsatCore.contains(Math.abs(negationLiteral(formula))))
                         .toList());
     }
 
-    private int negation(Formula formula) {
-        return encoding.literal(formula, false, false);
+    private int negationLiteral(Formula formula) {
+        return encoding.literalFor(formula, false, false);
     }
 
     /// Rebuilds the SAT problem once it has grown too large, because clauses for lemmas that
     /// are no longer in use slow down every solver call.
     private void discardUnusedClauses() {
-        if (variableLimit >= 0 && clauses.variables() > variableLimit) {
-            clauses = new Clauses();
-            encoding = new StepEncoding(space, transitions, clauses);
+        if (variableLimit >= 0 && satProblem.variableCount() > variableLimit) {
+            satProblem = new SatProblem();
+            encoding = new StepEncoding(space, transitions, satProblem);
             variableLimit = -1;
         }
     }
 
     /// Evaluates a query in one state, without the solver.
-    public Optional<FactStep> evaluate(Query query, BitSet state) {
+    public Optional<FactStep> evaluateInState(SolverQuery query, BitSet state) {
         return transitions
-                .stepsOrState(state, query.actions())
+                .stepsOrState(state, query.allowedActions())
                 .filter(step -> step.satisfies(query.goal()))
                 .findFirst()
-                .filter(_ -> query.admits(state));
+                .filter(_ -> query.admitsState(state));
     }
 
-    /// Returns a subset of `removable` that keeps an unsatisfiable query unsatisfiable. It is
-    /// minimal, except for formulas whose removal makes the query much harder.
-    public List<Formula> smallCore(Query query, List<Formula> removable) {
+    /// Returns a subset of `removableFormulas` that keeps an unsatisfiable query unsatisfiable.
+    /// It is minimal, except for formulas whose removal makes the query much harder.
+    public List<Formula> minimizeUnsatCore(SolverQuery query, List<Formula> removableFormulas) {
         var requiredFormulas =
-                query.excluded().stream().filter(it -> !removable.contains(it)).toList();
-        var keptFormulas = new ArrayList<>(removable);
-        if (solve(query) instanceof SolverResult.Impossible(var core)) {
-            keptFormulas.retainAll(core);
+                query.excludedFormulas().stream()
+                        .filter(it -> !removableFormulas.contains(it))
+                        .toList();
+        var keptFormulas = new ArrayList<>(removableFormulas);
+        if (solve(query) instanceof SolverResult.Unsatisfiable(var unsatCore)) {
+            keptFormulas.retainAll(unsatCore);
         }
-        for (var candidate : List.copyOf(keptFormulas).reversed()) {
-            var remainingFormulas = keptFormulas.stream().filter(it -> !it.equals(candidate));
-            if (keptFormulas.contains(candidate)
+        for (var candidateFormula : List.copyOf(keptFormulas).reversed()) {
+            var remainingFormulas =
+                    keptFormulas.stream().filter(it -> !it.equals(candidateFormula));
+            if (keptFormulas.contains(candidateFormula)
                     && solve(
-                                            query.excluding(
+                                            query.withExclusions(
                                                     Stream.concat(
                                                                     requiredFormulas.stream(),
                                                                     remainingFormulas)
                                                             .toList()),
-                                            CONFLICTS_PER_REMOVAL)
+                                            MAX_CONFLICTS_PER_REMOVAL)
                                     .orElse(null)
-                            instanceof SolverResult.Impossible(var core)) {
-                keptFormulas.retainAll(core);
+                            instanceof SolverResult.Unsatisfiable(var unsatCore)) {
+                keptFormulas.retainAll(unsatCore);
             }
         }
         return keptFormulas;
@@ -140,43 +147,51 @@ public final class StepSolver {
 
     /// Simplifies a solution: removes packets and resets variables to their initial values, as long
     /// as the same action still satisfies the query.
-    public FactStep simplify(Query query, FactStep solution) {
+    public FactStep simplifySolution(SolverQuery query, FactStep solution) {
         var sameActionQuery =
-                solution.action().map(action -> query.by(Set.of(action))).orElse(query);
-        var initial = initialFacts();
-        var best = solution;
-        BitSet start;
+                solution.actionName()
+                        .map(actionName -> query.restrictedToActions(Set.of(actionName)))
+                        .orElse(query);
+        var initialState = initialFacts();
+        var simplestStep = solution;
+        BitSet stateAtPassStart;
         do {
-            start = best.before();
-            for (int fact = start.length(); (fact = start.previousSetBit(fact - 1)) >= 0; ) {
-                var simplerState = (BitSet) best.before().clone();
-                int slot = space.slotOf(fact);
-                simplerState.clear(fact);
+            stateAtPassStart = simplestStep.stateBefore();
+            for (int factId = stateAtPassStart.length();
+                    (factId = stateAtPassStart.previousSetBit(factId - 1)) >= 0; ) {
+                var simplerState = (BitSet) simplestStep.stateBefore().clone();
+                int slot = space.slotOf(factId);
+                simplerState.clear(factId);
                 if (slot >= 0) {
-                    simplerState.set(initial.nextSetBit(space.first(slot)));
-                } else if (space.fact(fact) instanceof Packet) {
-                    simplerState.clear(fact + 1);
+                    simplerState.set(initialState.nextSetBit(space.firstFactId(slot)));
+                } else if (space.factAt(factId) instanceof Packet) {
+                    simplerState.clear(factId + 1);
                 }
-                if (!simplerState.equals(best.before())) {
-                    best = evaluate(sameActionQuery, simplerState).orElse(best);
+                if (!simplerState.equals(simplestStep.stateBefore())) {
+                    simplestStep =
+                            evaluateInState(sameActionQuery, simplerState).orElse(simplestStep);
                 }
             }
-        } while (!best.before().equals(start));
-        return best;
+        } while (!simplestStep.stateBefore().equals(stateAtPassStart));
+        return simplestStep;
     }
 
     /// Returns the facts that a simplified solution probably depends on: its packets, the variables
     /// that the step accesses, and those that could not be reset.
     public BitSet essentialFacts(FactStep simplifiedStep) {
-        var facts = (BitSet) simplifiedStep.before().clone();
-        var initial = initialFacts();
-        initial.clear(space.first(space.slots()), space.size());
-        facts.andNot(initial);
-        simplifiedStep.move().ifPresent(move -> move.before().forEach(facts::set));
+        var facts = (BitSet) simplifiedStep.stateBefore().clone();
+        var initialState = initialFacts();
+        initialState.clear(space.firstFactId(space.slotCount()), space.size());
+        facts.andNot(initialState);
+        simplifiedStep
+                .transition()
+                .ifPresent(transition -> transition.factsBefore().forEach(facts::set));
         return facts;
     }
 
     private BitSet initialFacts() {
-        return new GlobalStates(space).facts(space.initial().getFirst()).orElseThrow();
+        return new GlobalStateConverter(space)
+                .toFacts(space.initialStates().getFirst())
+                .orElseThrow();
     }
 }

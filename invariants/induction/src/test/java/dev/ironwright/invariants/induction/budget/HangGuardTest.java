@@ -23,7 +23,7 @@ class HangGuardTest {
     private static final Mistake.Site HERE = Mistake.Site.of(HangGuardTest.class, "step");
 
     private static TimeBudget budget(Duration time) {
-        return new TimeBudget(InductionLimits.DEFAULT.withTime(time), new Control());
+        return new TimeBudget(InductionLimits.DEFAULT.withTotalTimeLimit(time), new Control());
     }
 
     private static void runGuarded(Duration callTimeout, Runnable task) {
@@ -39,7 +39,9 @@ class HangGuardTest {
                         () ->
                                 runGuarded(
                                         Duration.ofMillis(50),
-                                        () -> HangGuard.invoke(() -> HERE, () -> waitFor(never))));
+                                        () ->
+                                                HangGuard.invokeModelCode(
+                                                        () -> HERE, () -> waitFor(never))));
         assertEquals(Mistake.Kind.STEP_HANGS, thrown.mistake().kind());
         assertEquals(HERE, thrown.mistake().site());
         never.countDown();
@@ -53,7 +55,7 @@ class HangGuardTest {
                 Duration.ofMillis(50),
                 () -> {
                     while (System.nanoTime() < until) {
-                        calls.addAndGet(HangGuard.invoke(() -> HERE, () -> 1));
+                        calls.addAndGet(HangGuard.invokeModelCode(() -> HERE, () -> 1));
                     }
                 });
         assertTrue(calls.get() > 0);
@@ -79,7 +81,7 @@ class HangGuardTest {
                 budget(Duration.ofMillis(1)),
                 () -> {
                     while (true) {
-                        after.set(HangGuard.invoke(() -> HERE, () -> 1));
+                        after.set(HangGuard.invokeModelCode(() -> HERE, () -> 1));
                     }
                 });
         assertTrue(after.get() <= 1);
@@ -102,7 +104,7 @@ class HangGuardTest {
                 () -> {
                     var part = budget(Duration.ofMillis(1));
                     completed.add(
-                            HangGuard.within(
+                            HangGuard.runWithinBudget(
                                     part,
                                     () -> {
                                         while (true) {
@@ -110,7 +112,7 @@ class HangGuardTest {
                                         }
                                     }));
                     completed.add(
-                            HangGuard.within(
+                            HangGuard.runWithinBudget(
                                     budget(Duration.ofMinutes(5)), HangGuard::checkDeadline));
                 });
         assertEquals(List.of(false, true), completed);

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
@@ -64,7 +64,8 @@ class HangingActionTest {
     @Test
     void actionThatHangsInAnUnreachableStateIsReportedWithThatState() {
         var instance = Model.of(Hanging.class).within(new Bounds());
-        var space = new StateSpace(instance, new ObservedValues(() -> new Sample(instance)), 100);
+        var space =
+                new StateSpace(instance, new ObservedValues(() -> new StateSample(instance)), 100);
         var budget = new TimeBudget(InductionLimits.DEFAULT, new Control());
 
         var thrown =

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.internal.check;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Remarks;
@@ -10,19 +10,19 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.advice.AdviceText;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
-import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.DisabledActions;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.CheckWarnings;
+import dev.ironwright.invariants.report.DisabledActionSummary;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.Warnings;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Counterexamples;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.document.ViolationDetails;
 import dev.ironwright.protocols.loader.Sources;
@@ -34,64 +34,71 @@ import java.util.OptionalInt;
 
 /// Builds the report of a model check: in full, as a summary, or for a single claim.
 ///
-/// @param continued whether the search started at the end of a given trace
-public record CheckDocument(LivenessReport result, Sources sources, boolean continued) {
+/// @param startsFromTrace whether the search started at the end of a given trace
+public record CheckDocument(LivenessReport checkResult, Sources sources, boolean startsFromTrace) {
 
     private static final int MAX_DISABLED_ACTIONS_IN_SUMMARY = 3;
 
     /// Returns every counterexample, the statistics, the warnings and the verdicts.
-    public Document full() {
+    public ReportDocument fullReport() {
         var out = new DocumentBuilder();
-        var report = result.report();
-        var furtherReports = further(report);
-        var examples = counterexamples(out);
-        examples.add(report, continued);
-        furtherReports.forEach(each -> examples.add(each, continued));
-        result.obstacles().forEach(examples::obstacle);
-        SearchStatistics.add(report, out);
-        report.goals().forEach((goal, trace) -> addReachedGoal(goal, trace, out));
+        var report = checkResult.report();
+        var furtherReports = furtherReports(report);
+        var counterexamples = counterexampleWriter(out);
+        counterexamples.addCounterexample(report, startsFromTrace);
+        furtherReports.forEach(
+                furtherReport -> counterexamples.addCounterexample(furtherReport, startsFromTrace));
+        checkResult.goalObstacles().forEach(counterexamples::addGoalObstacle);
+        SearchStatistics.addStatistics(report, out);
+        report.goals().forEach((goalName, trace) -> addReachedGoal(goalName, trace, out));
         SearchStatistics.addReductions(report, out);
-        for (var claim : result.claims()) {
-            out.text(LivenessDetails.outcome(claim));
-            new LivenessDetails(report.instance(), claim, out).proof();
+        for (var claimResult : checkResult.claimResults()) {
+            out.addText(LivenessDetails.describeOutcome(claimResult));
+            new LivenessDetails(report.instance(), claimResult, out).addProofChains();
         }
         addCaveats(out);
-        var verdict = new VerdictSentence(report, continued);
-        var conclusion = new ArrayList<>(List.of(verdict.all()));
-        furtherReports.forEach(
-                each -> conclusion.add(new VerdictSentence(each, continued).further()));
-        verdict.rest().ifPresent(conclusion::add);
-        return out.build(conclusion);
+        var verdictSentence = new VerdictSentence(report, startsFromTrace);
+        var concludingSentences = new ArrayList<>(List.of(verdictSentence.fullSentence()));
+        furtherReports.forEach(furtherReport ->
+                concludingSentences.add(
+                        new VerdictSentence(furtherReport, startsFromTrace)
+                                .describeFurtherResult()));
+        verdictSentence.noOtherViolationNote().ifPresent(concludingSentences::add);
+        return out.build(concludingSentences);
     }
 
     /// Returns the verdict and the warnings with a few lines of evidence. Evaluates no claims.
-    public Document summary() {
+    public ReportDocument summaryReport() {
         var out = new DocumentBuilder();
-        var report = result.report();
-        var verdict = new VerdictSentence(report, continued);
-        out.text(verdict.qualifications().strip());
+        var report = checkResult.report();
+        var verdictSentence = new VerdictSentence(report, startsFromTrace);
+        out.addText(verdictSentence.qualifications().strip());
         if (report.verdict().counterexample().isEmpty()
                 && !(report.verdict() instanceof Verdict.Failed)) {
-            SearchStatistics.addBrief(report, out);
+            SearchStatistics.addBriefStatistics(report, out);
         }
         addCaveats(out);
-        var calls = Calls.of(report.instance());
+        var callFormatter = CallFormatter.of(report.instance());
         switch (report.verdict()) {
-            case Verdict.Violated it -> calls.arguments(it.tuple()).forEach(out::code);
-            case Verdict.NotLive it -> calls.arguments(it.tuple()).forEach(out::code);
-            case Verdict.BrokenLink it -> calls.arguments(it.tuple()).forEach(out::code);
+            case Verdict.Violated it ->
+                    callFormatter.formatArguments(it.tuple()).forEach(out::addCode);
+            case Verdict.NotLive it ->
+                    callFormatter.formatArguments(it.tuple()).forEach(out::addCode);
+            case Verdict.BrokenLink it ->
+                    callFormatter.formatArguments(it.tuple()).forEach(out::addCode);
             case Verdict.Failed(var error, var _) -> {
-                var site = error.site();
-                out.text(error.usualCause());
-                out.code(
+                var errorSite = error.site();
+                out.addText(error.usualCause());
+                out.addCode(
                         "in "
-                                + site.action()
+                                + errorSite
+                                        .action()
                                         .orElse(
-                                                site.type()
-                                                        + (site.member().isEmpty()
+                                                errorSite.type()
+                                                        + (errorSite.member().isEmpty()
                                                                 ? ""
-                                                                : "." + site.member())));
-                site.state().ifPresent(out::code);
+                                                                : "." + errorSite.member())));
+                errorSite.state().ifPresent(out::addCode);
             }
             case Verdict.Holds _,
                     Verdict.HoldsWithin _,
@@ -99,51 +106,56 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                     Verdict.Unreached _ -> {}
         }
         var disabledActionLines =
-                result.obstacles().stream()
+                checkResult.goalObstacles().stream()
                         .flatMap(it ->
-                                DisabledActions.lines(report.instance(), it.disabled()).stream())
+                                DisabledActionSummary.describeAsLines(
+                                        report.instance(), it.blockedActions())
+                                        .stream())
                         .distinct()
                         .limit(MAX_DISABLED_ACTIONS_IN_SUMMARY)
                         .toList();
         if (!disabledActionLines.isEmpty()) {
-            out.text("Disabled in the state closest to the goal:");
-            disabledActionLines.forEach(out::code);
+            out.addText("Disabled in the state closest to the goal:");
+            disabledActionLines.forEach(out::addCode);
         }
-        return out.build(List.of(verdict.headline()));
+        return out.build(List.of(verdictSentence.headline()));
     }
 
     /// Returns the evidence for one claim: its traces, failing tuples, proof and coverage.
-    public Document claim(String name) {
+    public ReportDocument claimReport(String claimName) {
         var out = new DocumentBuilder();
-        var report = result.report();
-        if (report.verdict() instanceof Verdict.Violated violated
-                && (violated.property().equals(name) || result.broken().contains(name))) {
-            addViolation(name, violated, out);
+        var report = checkResult.report();
+        if (report.verdict() instanceof Verdict.Violated violation
+                && (violation.property().equals(claimName)
+                        || checkResult.violatedClaimNames().contains(claimName))) {
+            addViolation(claimName, violation, out);
         }
-        result.claims().stream()
-                .filter(it -> it.claim().equals(name))
+        checkResult.claimResults().stream()
+                .filter(it -> it.claimName().equals(claimName))
                 .forEach(claim -> addLivenessResult(claim, out));
-        Optional.ofNullable(report.goals().get(name))
-                .ifPresent(trace -> addReachedGoal(name, trace, out));
-        result.obstacles().stream()
-                .filter(it -> it.goal().equals(name))
-                .forEach(counterexamples(out)::obstacle);
+        Optional.ofNullable(report.goals().get(claimName))
+                .ifPresent(trace -> addReachedGoal(claimName, trace, out));
+        checkResult.goalObstacles().stream()
+                .filter(it -> it.goalName().equals(claimName))
+                .forEach(counterexampleWriter(out)::addGoalObstacle);
         for (var claim : report.coverage().claims()) {
-            if (claim.claim().equals(name)) {
+            if (claim.claim().equals(claimName)) {
                 claim.premises()
                         .forEach((premiseName, timesTrue) ->
-                                out.text(
+                                out.addText(
                                         timesTrue == 0 ? Severity.CAUTION : Severity.NEUTRAL,
                                         1,
                                         "The premise of “%s” was true %s"
-                                                .formatted(premiseName, count(timesTrue, "time"))));
+                                                .formatted(
+                                                        premiseName,
+                                                        formatCount(timesTrue, "time"))));
             }
         }
         return out.build();
     }
 
     /// Returns a separate report for each result that `--keep-going` found after the first.
-    public static List<Report> further(Report report) {
+    public static List<Report> furtherReports(Report report) {
         return report.remarks().further().stream()
                 .map(verdict -> separateReport(report, verdict))
                 .toList();
@@ -151,8 +163,8 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
 
     private static Report separateReport(Report report, Verdict verdict) {
         var violatedConstraints =
-                verdict instanceof Verdict.Violated violated
-                        ? new StateClaims(report.instance()).leavingOut(violated.trace().last())
+                verdict instanceof Verdict.Violated violation
+                        ? new StateClaims(report.instance()).leavingOut(violation.trace().last())
                         : List.<String>of();
         var prunedStates =
                 verdict instanceof Verdict.Unreached
@@ -165,71 +177,81 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                                 OptionalInt.empty(), Optional.empty(), pruningSummary, List.of()));
     }
 
-    private Counterexamples counterexamples(DocumentBuilder out) {
-        return new Counterexamples(result.report().instance(), sources, out);
+    private CounterexampleWriter counterexampleWriter(DocumentBuilder out) {
+        return new CounterexampleWriter(checkResult.report().instance(), sources, out);
     }
 
-    private void addViolation(String name, Verdict.Violated violated, DocumentBuilder out) {
-        var instance = result.report().instance();
+    private void addViolation(String claimName, Verdict.Violated violation, DocumentBuilder out) {
+        var instance = checkResult.report().instance();
         var trace =
-                violated.property().equals(name)
-                        ? TitledTrace.of(instance, violated).orElseThrow()
-                        : new TitledTrace(violated.trace(), "violated", "violates " + name, "");
+                violation.property().equals(claimName)
+                        ? TitledTrace.of(instance, violation).orElseThrow()
+                        : new TitledTrace(
+                                violation.trace(), "violated", "violates " + claimName, "");
         out.add(
-                new DocumentBlock.Steps(
-                        "Counterexample of " + Words.steps(violated.trace()), instance, trace));
-        new ViolationDetails(instance, out).full(violated, name);
+                new DocumentBlock.FullTrace(
+                        "Counterexample of " + TextFormat.formatStepCount(violation.trace()),
+                        instance,
+                        trace));
+        new ViolationDetails(instance, out).addFullDetails(violation, claimName);
     }
 
-    private void addLivenessResult(ClaimResult claim, DocumentBuilder out) {
-        var instance = result.report().instance();
-        var details = new LivenessDetails(instance, claim, out);
-        if (claim.answer() instanceof LivenessVerdict.Violated(var claimInstance, var lasso)) {
-            out.code(Calls.of(instance).text(claimInstance));
-            counterexamples(out).lasso(claim.claim(), lasso);
-            details.position(lasso.trace());
+    private void addLivenessResult(LivenessClaimResult claimResult, DocumentBuilder out) {
+        var instance = checkResult.report().instance();
+        var livenessDetails = new LivenessDetails(instance, claimResult, out);
+        if (claimResult.verdict()
+                instanceof LivenessVerdict.Violated(var claimInstance, var lasso)) {
+            out.addCode(CallFormatter.of(instance).formatCall(claimInstance));
+            counterexampleWriter(out).addLasso(claimResult.claimName(), lasso);
+            livenessDetails.addChainPosition(lasso.trace());
         }
-        details.proof();
+        livenessDetails.addProofChains();
     }
 
-    private void addReachedGoal(String goal, Trace trace, DocumentBuilder out) {
-        var caption = "goal %s is met after %s".formatted(goal, Words.steps(trace));
-        out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.reaching(goal, trace)));
+    private void addReachedGoal(String goalName, Trace trace, DocumentBuilder out) {
+        var caption =
+                "goal %s is met after %s".formatted(goalName, TextFormat.formatStepCount(trace));
+        out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.reachingGoal(goalName, trace)));
     }
 
     /// Adds the warnings and the list of undecided claims to the report. Warnings about
     /// unreached goals are omitted, because the verdict already names them.
     private void addCaveats(DocumentBuilder out) {
-        var report = result.report();
+        var report = checkResult.report();
         report.remarks()
                 .forecast()
                 .ifPresent(it ->
-                        out.text(
+                        out.addText(
                                 "State space: %s. Run ./ironwright estimate to see how to reduce it."
-                                        .formatted(EstimateDocument.forecast(it))));
-        result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
-        var undecidedClaims = new ArrayList<>(result.undecided());
-        for (var claim : result.claims()) {
-            claim.notes().forEach(note -> out.warn(claim.claim() + " " + note));
-            if (!claim.truncations().isEmpty()) {
-                undecidedClaims.remove(claim.claim());
+                                        .formatted(EstimateDocument.describeForecast(it))));
+        checkResult
+                .symbolicTrial()
+                .map(AdviceText::recommendSymbolicSearch)
+                .ifPresent(out::addText);
+        var undecidedClaims = new ArrayList<>(checkResult.undecidedClaimNames());
+        for (var claimResult : checkResult.claimResults()) {
+            claimResult
+                    .warnings()
+                    .forEach(note -> out.addWarning(claimResult.claimName() + " " + note));
+            if (!claimResult.truncatingBounds().isEmpty()) {
+                undecidedClaims.remove(claimResult.claimName());
             }
         }
         if (report.verdict() instanceof Verdict.HoldsWithin holdsWithin) {
             // For unsupported claims, the verdict gives the names and the reason.
-            undecidedClaims.removeIf(name ->
-                    holdsWithin.unreached().contains(name)
+            undecidedClaims.removeIf(claimName ->
+                    holdsWithin.unreached().contains(claimName)
                             || holdsWithin.limit() == Verdict.Limit.UNSUPPORTED);
         }
         if (!undecidedClaims.isEmpty()) {
-            out.text(
+            out.addText(
                     "Undecided, because the search ended early: "
-                            + Words.list(undecidedClaims)
+                            + TextFormat.joinWithAnd(undecidedClaims)
                             + ".");
         }
-        result.idle().forEach(out::warn);
-        Warnings.of(report).stream()
-                .filter(it -> it.kind() != Warnings.Kind.NOT_REACHED)
-                .forEach(it -> out.warn(it.text()));
+        checkResult.fairnessWarnings().forEach(out::addWarning);
+        CheckWarnings.of(report).stream()
+                .filter(it -> it.kind() != CheckWarnings.Kind.NOT_REACHED)
+                .forEach(it -> out.addWarning(it.text()));
     }
 }

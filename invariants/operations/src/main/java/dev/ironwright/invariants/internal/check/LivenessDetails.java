@@ -1,136 +1,157 @@
 package dev.ironwright.invariants.internal.check;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.ChainProgress;
-import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.liveness.HelpfulStepStatus;
-import dev.ironwright.invariants.liveness.LinkReport;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.liveness.ProofChainProgress;
+import dev.ironwright.invariants.liveness.ProofLinkReport;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
 
 /// Reports the result of one liveness claim, with the links of its proof chain if it has one.
-public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuilder out) {
+public record LivenessDetails(
+        Instance instance, LivenessClaimResult claimResult, DocumentBuilder out) {
 
     /// Returns the result as a sentence without its full stop.
-    public static String outcome(ClaimResult claim) {
-        var outcome =
-                switch (claim.answer()) {
+    public static String describeOutcome(LivenessClaimResult claimResult) {
+        var outcomeText =
+                switch (claimResult.verdict()) {
                     case LivenessVerdict.Holds() ->
-                            "holds in every fair behaviour, for " + count(claim.tuples(), "tuple");
+                            "holds in every fair behaviour, for "
+                                    + formatCount(claimResult.bindingCount(), "tuple");
                     case LivenessVerdict.Violated _ -> "does not hold";
-                    case LivenessVerdict.Broken(var _, var link) ->
+                    case LivenessVerdict.BrokenProofChain(var _, var proofLink) ->
                             "%s, but its proof chain fails at link “%s”"
                                     .formatted(
-                                            claim.truncations().isEmpty()
+                                            claimResult.truncatingBounds().isEmpty()
                                                     ? "holds"
                                                     : "has no counterexample within the bounds",
-                                            link.name());
+                                            proofLink.name());
                     case LivenessVerdict.Undecided(var limit) ->
                             limit == Verdict.Limit.CONSTRAINT
                                     ? "is inconclusive: no counterexample,"
                                             + " but behaviours are truncated by "
-                                            + Words.list(claim.truncations())
-                                    : "is undecided: " + VerdictSentence.cause(limit);
+                                            + TextFormat.joinWithAnd(claimResult.truncatingBounds())
+                                    : "is undecided: " + VerdictSentence.describeLimitCause(limit);
                 };
-        return claim.claim() + " " + outcome;
+        return claimResult.claimName() + " " + outcomeText;
     }
 
     /// Describes the step that a link waits for, its fairness, and why it is disabled.
-    public static String awaited(HelpfulStepStatus stepStatus) {
+    public static String describeAwaitedStep(HelpfulStepStatus stepStatus) {
         var fairnessNote =
                 stepStatus
-                        .fairness()
+                        .coveringFairness()
                         .map(it -> ", by " + it)
                         .orElse(", which has no fairness condition");
-        return stepStatus.step()
+        return stepStatus.stepDescription()
                 + fairnessNote
-                + (stepStatus.enabled()
+                + (stepStatus.isEnabled()
                         ? ""
-                        : "; cannot be taken: " + String.join("; ", stepStatus.reasons()));
+                        : "; cannot be taken: " + String.join("; ", stepStatus.disabledReasons()));
     }
 
-    void proof() {
+    void addProofChains() {
         int vacuousChainCount = 0;
-        for (var chain : claim.chains()) {
-            var links = chain.links().stream().filter(link -> link.states() > 0).toList();
-            if (links.isEmpty()) {
+        for (var proofChain : claimResult.chainReports()) {
+            var reachableLinks =
+                    proofChain.linkReports().stream()
+                            .filter(proofLink -> proofLink.stateCount() > 0)
+                            .toList();
+            if (reachableLinks.isEmpty()) {
                 vacuousChainCount++;
                 continue;
             }
-            out.detail(ModelWords.tuple(chain.tuple(), instance));
-            links.forEach(this::addLinkResult);
-            int unreachableLinkCount = chain.links().size() - links.size();
+            out.addDetail(
+                    ModelDescriptions.formatClaimInstance(proofChain.chainInstance(), instance));
+            reachableLinks.forEach(this::addLinkResult);
+            int unreachableLinkCount = proofChain.linkReports().size() - reachableLinks.size();
             if (unreachableLinkCount > 0) {
-                out.text(
+                out.addText(
                         Severity.NEUTRAL,
                         3,
-                        "and " + count(unreachableLinkCount, "link") + " with no reachable state");
+                        "and "
+                                + formatCount(unreachableLinkCount, "link")
+                                + " with no reachable state");
             }
         }
         if (vacuousChainCount > 0) {
-            out.detail("The chain is never entered for " + count(vacuousChainCount, "tuple") + ".");
+            out.addDetail(
+                    "The chain is never entered for "
+                            + formatCount(vacuousChainCount, "tuple")
+                            + ".");
         }
-        if (!claim.provedBy().isEmpty()) {
-            out.detail(
+        if (!claimResult.fairnessUsedByProof().isEmpty()) {
+            out.addDetail(
                     "The links establish the claim by %s, and the search for fair cycles agrees."
-                            .formatted(Words.list(claim.provedBy())));
+                            .formatted(TextFormat.joinWithAnd(claimResult.fairnessUsedByProof())));
         }
-        if (!claim.unneeded().isEmpty()) {
-            out.detail(
+        if (!claimResult.unneededFairness().isEmpty()) {
+            out.addDetail(
                     "The claim also holds without any one of: "
-                            + String.join(", ", claim.unneeded()));
+                            + String.join(", ", claimResult.unneededFairness()));
         }
     }
 
-    private void addLinkResult(LinkReport link) {
-        var fairnessNote = link.fairness().map(it -> ", by " + it).orElse("");
-        var timing = link.timing().map(it -> "; needs timing: " + it).orElse("");
-        out.text(
-                link.sound() ? Severity.GOOD : Severity.BAD,
+    private void addLinkResult(ProofLinkReport proofLink) {
+        var fairnessNote = proofLink.coveringFairness().map(it -> ", by " + it).orElse("");
+        var timingNote = proofLink.timeDependence().map(it -> "; needs timing: " + it).orElse("");
+        out.addText(
+                proofLink.isValid() ? Severity.GOOD : Severity.BAD,
                 3,
                 "%s: %s%s%s (%s)"
                         .formatted(
-                                link.name(),
-                                link.helper(),
+                                proofLink.name(),
+                                proofLink.helpfulStep(),
                                 fairnessNote,
-                                timing,
-                                count(link.states(), "state")));
-        for (var flaw : link.flaws()) {
-            var title = "breaks the link “" + link.name() + "”";
+                                timingNote,
+                                formatCount(proofLink.stateCount(), "state")));
+        for (var flaw : proofLink.flaws()) {
+            var title = "breaks the link “" + proofLink.name() + "”";
             var trace =
                     flaw.lasso()
-                            .map(it -> TitledTrace.of(claim.claim(), it))
+                            .map(it -> TitledTrace.of(claimResult.claimName(), it))
                             .orElseGet(() ->
-                                    new TitledTrace(flaw.trace(), "violated", title, flaw.what()));
+                                    new TitledTrace(
+                                            flaw.trace(), "violated", title, flaw.description()));
             out.add(
                     new DocumentBlock.TraceLink(
-                            4, flaw.what() + ", after " + Words.steps(flaw.trace()), trace));
-            position(flaw.trace());
+                            4,
+                            flaw.description()
+                                    + ", after "
+                                    + TextFormat.formatStepCount(flaw.trace()),
+                            trace));
+            addChainPosition(flaw.trace());
         }
     }
 
     /// Adds the links that contain the last state of a trace, and the steps they wait for.
-    void position(Trace trace) {
-        new ChainProgress(instance)
-                .of(trace.last()).stream()
-                        .filter(it -> it.tuple().getClass().getSimpleName().equals(claim.claim()))
+    void addChainPosition(Trace trace) {
+        new ProofChainProgress(instance)
+                .currentLinksIn(trace.last()).stream()
+                        .filter(it ->
+                                it.chainInstance()
+                                        .getClass()
+                                        .getSimpleName()
+                                        .equals(claimResult.claimName()))
                         .map(it ->
                                 "The last state is in link %d, “%s”, and waits for %s."
                                         .formatted(
-                                                it.at().link() + 1,
-                                                it.at().name(),
-                                                awaited(it.at().waiting())))
+                                                it.linkPosition().linkIndex() + 1,
+                                                it.linkPosition().linkName(),
+                                                describeAwaitedStep(
+                                                        it.linkPosition().helpfulStepStatus())))
                         .distinct()
-                        .forEach(text -> out.text(Severity.NEUTRAL, 4, text));
+                        .forEach(text -> out.addText(Severity.NEUTRAL, 4, text));
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.internal.check;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.PartialOrderUse;
@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 
 import java.time.Duration;
@@ -24,44 +24,49 @@ public final class SearchStatistics {
 
     private SearchStatistics() {}
 
-    public static void add(Report report, DocumentBuilder out) {
-        var census = report.census();
-        var counts = counts(census);
-        counts.add(count(census.cells(), "host step"));
-        out.items("", counts);
-        var speedItems = new ArrayList<>(List.of(Words.duration(census.elapsed())));
-        if (census.symbolic().isEmpty()) {
-            speedItems.add(count(Math.round(census.rate())) + " generated/s");
+    public static void addStatistics(Report report, DocumentBuilder out) {
+        var searchCounts = report.census();
+        var countTexts = describeCounts(searchCounts);
+        countTexts.add(formatCount(searchCounts.cells(), "host step"));
+        out.addItems("", countTexts);
+        var speedTexts =
+                new ArrayList<>(List.of(TextFormat.formatDuration(searchCounts.elapsed())));
+        if (searchCounts.symbolic().isEmpty()) {
+            speedTexts.add(formatCount(Math.round(searchCounts.rate())) + " generated/s");
         }
-        speedItems.add(count(report.plan().workers(), "worker"));
-        speedItems.add(describeCollisionRisk(census));
-        out.items("", speedItems);
-        if (census.elapsed().compareTo(LONG_SEARCH_THRESHOLD) > 0) {
-            var footprint = census.footprint();
-            var memoryItems = new ArrayList<String>();
-            memoryItems.add(Words.memory(footprint.memory()) + " of memory");
-            if (census.symbolic().isEmpty()) {
-                memoryItems.add(
-                        Words.memory(footprint.set() + footprint.tree())
+        speedTexts.add(formatCount(report.plan().workers(), "worker"));
+        speedTexts.add(describeCollisionRisk(searchCounts));
+        out.addItems("", speedTexts);
+        if (searchCounts.elapsed().compareTo(LONG_SEARCH_THRESHOLD) > 0) {
+            var memoryFootprint = searchCounts.footprint();
+            var memoryTexts = new ArrayList<String>();
+            memoryTexts.add(TextFormat.formatMemory(memoryFootprint.memory()) + " of memory");
+            if (searchCounts.symbolic().isEmpty()) {
+                memoryTexts.add(
+                        TextFormat.formatMemory(memoryFootprint.set() + memoryFootprint.tree())
                                 + " for the set of states");
-                memoryItems.add(Words.memory(footprint.queue()) + " for the queue");
+                memoryTexts.add(
+                        TextFormat.formatMemory(memoryFootprint.queue()) + " for the queue");
             }
-            if (footprint.disk() > 0) {
-                memoryItems.add(Words.memory(footprint.disk()) + " of disk");
+            if (memoryFootprint.disk() > 0) {
+                memoryTexts.add(TextFormat.formatMemory(memoryFootprint.disk()) + " of disk");
             }
-            out.items("", memoryItems);
+            out.addItems("", memoryTexts);
         }
     }
 
     /// Returns the state counts and the elapsed time in one line.
-    public static String line(Census census) {
-        return String.join(", ", counts(census)) + ", " + Words.duration(census.elapsed());
+    public static String summaryLine(Census searchCounts) {
+        return String.join(", ", describeCounts(searchCounts))
+                + ", "
+                + TextFormat.formatDuration(searchCounts.elapsed());
     }
 
-    static void addBrief(Report report, DocumentBuilder out) {
-        out.text(line(report.census()) + "; " + describeCollisionRisk(report.census()) + ".");
+    static void addBriefStatistics(Report report, DocumentBuilder out) {
+        out.addText(
+                summaryLine(report.census()) + "; " + describeCollisionRisk(report.census()) + ".");
         if (!report.goals().isEmpty()) {
-            out.text(
+            out.addText(
                     "Goals reached: "
                             + String.join(", ", new TreeSet<>(report.goals().keySet()))
                             + ".");
@@ -69,21 +74,24 @@ public final class SearchStatistics {
     }
 
     static void addReductions(Report report, DocumentBuilder out) {
-        var symmetry = report.symmetry();
-        if (!symmetry.equals(SymmetryUse.NONE)) {
-            out.text(
-                    "symmetry %s: %s".formatted(symmetry.reduced() ? "on" : "off", symmetry.why()));
+        var symmetryUse = report.symmetry();
+        if (!symmetryUse.equals(SymmetryUse.NONE)) {
+            out.addText(
+                    "symmetry %s: %s"
+                            .formatted(symmetryUse.reduced() ? "on" : "off", symmetryUse.why()));
         }
         if (isSlowedByConstraint(report)) {
-            out.text(
+            out.addText(
                     "saturation off: A constraint reads several hosts or packets, so the search"
                             + " went level by level, which is slower.");
         }
-        var partialOrder = report.partialOrder();
-        if (!partialOrder.equals(PartialOrderUse.NONE)) {
-            out.text(
+        var partialOrderUse = report.partialOrder();
+        if (!partialOrderUse.equals(PartialOrderUse.NONE)) {
+            out.addText(
                     "partial order %s: %s"
-                            .formatted(partialOrder.reduced() ? "on" : "off", partialOrder.why()));
+                            .formatted(
+                                    partialOrderUse.reduced() ? "on" : "off",
+                                    partialOrderUse.why()));
         }
     }
 
@@ -97,26 +105,27 @@ public final class SearchStatistics {
                 && report.plan().maxDepth() == Integer.MAX_VALUE;
     }
 
-    private static List<String> counts(Census census) {
-        var counts = new ArrayList<String>();
-        counts.add(count(census.states(), "distinct state"));
-        counts.add(
-                census.symbolic()
-                        .map(it -> count(it.nodes(), "diagram node"))
-                        .orElse(count(census.generated()) + " generated"));
-        if (census.queued() > 0) {
-            counts.add(count(census.queued()) + " left on the queue");
+    private static List<String> describeCounts(Census searchCounts) {
+        var countTexts = new ArrayList<String>();
+        countTexts.add(formatCount(searchCounts.states(), "distinct state"));
+        countTexts.add(
+                searchCounts
+                        .symbolic()
+                        .map(it -> formatCount(it.nodes(), "diagram node"))
+                        .orElse(formatCount(searchCounts.generated()) + " generated"));
+        if (searchCounts.queued() > 0) {
+            countTexts.add(formatCount(searchCounts.queued()) + " left on the queue");
         }
-        if (census.hasDepth()) {
-            counts.add("depth " + count(census.depth()));
+        if (searchCounts.hasDepth()) {
+            countTexts.add("depth " + formatCount(searchCounts.depth()));
         }
-        return counts;
+        return countTexts;
     }
 
-    private static String describeCollisionRisk(Census census) {
-        return census.identity() == Storage.Identity.EXACT
+    private static String describeCollisionRisk(Census searchCounts) {
+        return searchCounts.identity() == Storage.Identity.EXACT
                 ? "exact: no fingerprint collisions"
                 : "fingerprint collision probability "
-                        + Words.probability(census.collisionProbability());
+                        + TextFormat.formatProbability(searchCounts.collisionProbability());
     }
 }

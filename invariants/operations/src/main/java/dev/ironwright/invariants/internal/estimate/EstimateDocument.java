@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.internal.estimate;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import static java.util.stream.Collectors.joining;
 
@@ -8,13 +8,13 @@ import dev.ironwright.explorer.Forecast;
 import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.Growth;
 import dev.ironwright.invariants.advice.AdviceText;
-import dev.ironwright.invariants.advice.SizeReport;
+import dev.ironwright.invariants.advice.StateSpaceSizeReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,116 +22,135 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Builds the report of a state space estimate: the size, its causes and how to reduce it.
-public record EstimateDocument(Estimation.Result result) {
+public record EstimateDocument(StateSpaceEstimation.EstimateResult estimateResult) {
 
-    private static final double SIGNIFICANT_FACTOR = 1.1;
+    private static final double MIN_SIGNIFICANT_FACTOR = 1.1;
     private static final String BOUNDS_PREFIX = "Bounds.";
 
-    public Document full() {
+    public ReportDocument fullReport() {
         var out = new DocumentBuilder();
-        var size = result.size();
-        result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
-        addAdvice(size, out);
-        if (!size.growths().isEmpty()) {
-            out.heading("Growth with each bound");
-            size.growths().forEach(growth -> out.text(describeGrowth(growth)));
+        var sizeReport = estimateResult.sizeReport();
+        estimateResult
+                .symbolicTrial()
+                .map(AdviceText::recommendSymbolicSearch)
+                .ifPresent(out::addText);
+        addAdvice(sizeReport, out);
+        if (!sizeReport.boundGrowths().isEmpty()) {
+            out.addHeading("Growth with each bound");
+            sizeReport.boundGrowths().forEach(growth -> out.addText(describeGrowth(growth)));
         }
-        addContributions(size.whole(), out);
-        var valueCounts = size.whole().shares();
-        out.heading("Distinct values found");
-        for (var host : valueCounts.hosts()) {
-            var fields = new ArrayList<>(List.of(count(host.states(), "state")));
-            host.fields().forEach((name, values) -> fields.add(name + " " + count(values)));
-            out.items(String.valueOf(host.id()), fields);
+        addContributions(sizeReport.baselineEstimate(), out);
+        var valueCounts = sizeReport.baselineEstimate().shares();
+        out.addHeading("Distinct values found");
+        for (var hostValueCounts : valueCounts.hosts()) {
+            var fieldTexts =
+                    new ArrayList<>(List.of(formatCount(hostValueCounts.states(), "state")));
+            hostValueCounts
+                    .fields()
+                    .forEach((fieldName, valueCount) ->
+                            fieldTexts.add(fieldName + " " + formatCount(valueCount)));
+            out.addItems(String.valueOf(hostValueCounts.id()), fieldTexts);
         }
-        out.items("packets by type", largestFirst(valueCounts.messages()));
-        out.items("contents of channels", largestFirst(valueCounts.channels()));
-        return out.build(List.of(verdict()));
+        out.addItems("packets by type", formatLargestFirst(valueCounts.messages()));
+        out.addItems("contents of channels", formatLargestFirst(valueCounts.channels()));
+        return out.build(List.of(verdictSentence()));
     }
 
     /// Reports the effect of `--apply`.
     ///
-    /// @param command the command that checks the model with the applied advice
-    public Document applied(String command) {
+    /// @param checkCommand the command that checks the model with the applied advice
+    public ReportDocument appliedAdviceReport(String checkCommand) {
         var out = new DocumentBuilder();
-        if (result.applied().isEmpty()) {
+        if (estimateResult.appliedAdvice().isEmpty()) {
             return out.build(
                     List.of(
-                            Sentence.careful(
+                            Sentence.caution(
                                     "Not applied: ",
                                     "no advice can be applied without editing the model.")));
         }
-        var appliedAdvice = result.applied().get();
+        var appliedAdvice = estimateResult.appliedAdvice().get();
         appliedAdvice
-                .passed()
+                .skippedAdvice()
                 .forEach(it ->
-                        out.text("Skipped, because it requires editing the model: " + it.what()));
-        out.text(Severity.NEUTRAL, 0, "Applied: " + appliedAdvice.advice().what());
-        out.text("before: " + AdviceText.found(result.size().explored()));
-        out.text("after:  " + AdviceText.found(appliedAdvice.after()));
-        out.text(
+                        out.addText(
+                                "Skipped, because it requires editing the model: "
+                                        + it.description()));
+        out.addText(Severity.NEUTRAL, 0, "Applied: " + appliedAdvice.advice().description());
+        out.addText(
+                "before: "
+                        + AdviceText.describeStateCount(
+                                estimateResult.sizeReport().baselineCount()));
+        out.addText("after:  " + AdviceText.describeStateCount(appliedAdvice.countAfter()));
+        out.addText(
                 "To keep this reduction, "
                         + appliedAdvice
                                 .advice()
-                                .write()
+                                .codeToAdd()
                                 .map("write %s in the setup and "::formatted)
                                 .orElse("")
                         + "run:");
-        out.code(command);
+        out.addCode(checkCommand);
         return out.build();
     }
 
-    private static void addAdvice(SizeReport size, DocumentBuilder out) {
-        out.heading("How to reduce the state space");
-        int number = 1;
-        for (var each : size.advice()) {
-            out.text("%d. %s: %s".formatted(number++, each.what(), AdviceText.gain(each.gain())));
-            out.detail(AdviceText.how(each));
+    private static void addAdvice(StateSpaceSizeReport sizeReport, DocumentBuilder out) {
+        out.addHeading("How to reduce the state space");
+        int adviceNumber = 1;
+        for (var advice : sizeReport.advice()) {
+            out.addText(
+                    "%d. %s: %s"
+                            .formatted(
+                                    adviceNumber++,
+                                    advice.description(),
+                                    AdviceText.describeGain(advice.expectedGain())));
+            out.addDetail(AdviceText.describeHowToApply(advice));
         }
-        if (size.advice().isEmpty()) {
-            out.text("No significant reduction was found.");
+        if (sizeReport.advice().isEmpty()) {
+            out.addText("No significant reduction was found.");
         }
-        size.obstacles().forEach(out::text);
+        sizeReport.rejectionReasons().forEach(out::addText);
     }
 
-    private static List<String> largestFirst(Map<String, Long> counts) {
+    private static List<String> formatLargestFirst(Map<String, Long> counts) {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(it -> it.getKey() + " " + count(it.getValue()))
+                .map(it -> it.getKey() + " " + formatCount(it.getValue()))
                 .toList();
     }
 
     private static void addContributions(Estimate estimate, DocumentBuilder out) {
         var unmentionedVariables = estimate.unmentioned().orElse(List.of());
-        var rows = new ArrayList<List<DocumentBlock.Text>>();
+        var tableRows = new ArrayList<List<DocumentBlock.Text>>();
         var negligibleVariables = new ArrayList<String>();
-        for (var each : estimate.contributions()) {
-            if (each.factor() < SIGNIFICANT_FACTOR) {
-                negligibleVariables.add(each.part());
+        for (var contribution : estimate.contributions()) {
+            if (contribution.factor() < MIN_SIGNIFICANT_FACTOR) {
+                negligibleVariables.add(contribution.part());
             } else {
                 var note =
-                        unmentionedVariables.contains(each.part())
+                        unmentionedVariables.contains(contribution.part())
                                 ? ", which no claim mentions"
                                 : "";
-                rows.add(
+                tableRows.add(
                         List.of(
                                 DocumentBlock.Text.of(
-                                        String.format(Locale.ROOT, "%,6.1f", each.factor())),
-                                DocumentBlock.Text.of(each.part() + note)));
+                                        String.format(
+                                                Locale.ROOT, "%,6.1f", contribution.factor())),
+                                DocumentBlock.Text.of(contribution.part() + note)));
             }
         }
-        out.heading("Factor by which each variable multiplies the states");
-        if (!rows.isEmpty()) {
-            out.table(List.of("factor", "variable"), rows);
+        out.addHeading("Factor by which each variable multiplies the states");
+        if (!tableRows.isEmpty()) {
+            out.addTable(List.of("factor", "variable"), tableRows);
         }
-        out.items("Negligible", negligibleVariables);
+        out.addItems("Negligible", negligibleVariables);
         if (estimate.unmentioned().isEmpty()) {
-            out.text("The model's code is not available, so unused variables were not detected.");
+            out.addText(
+                    "The model's code is not available, so unused variables were not detected.");
         }
-        out.items(
+        out.addItems(
                 "Variables that no claim mentions",
                 unmentionedVariables.stream().filter(it -> !it.startsWith(BOUNDS_PREFIX)).toList());
-        out.items(
+        out.addItems(
                 "Bounds that no claim mentions",
                 unmentionedVariables.stream()
                         .filter(it -> it.startsWith(BOUNDS_PREFIX))
@@ -156,58 +175,62 @@ public record EstimateDocument(Estimation.Result result) {
                 : measuredText
                         + "; at this rate, about %s states with %d"
                                 .formatted(
-                                        approximate(growth.states().getAsDouble()), growth.value());
+                                        formatApproximately(growth.states().getAsDouble()),
+                                        growth.value());
     }
 
-    private Sentence verdict() {
-        var estimate = result.size().whole();
+    private Sentence verdictSentence() {
+        var estimate = estimateResult.sizeReport().baselineEstimate();
         var exploredText =
                 "%s in %s."
                                 .formatted(
-                                        count(estimate.census().distinct(), "state"),
-                                        Words.duration(estimate.census().elapsed()))
-                        + result.size().growths().stream()
+                                        formatCount(estimate.census().distinct(), "state"),
+                                        TextFormat.formatDuration(estimate.census().elapsed()))
+                        + estimateResult.sizeReport().boundGrowths().stream()
                                 .filter(it -> it.states().isPresent())
                                 .map(it ->
                                         " Extrapolating %s gives about %s states."
                                                 .formatted(
                                                         it.bound(),
-                                                        approximate(it.states().getAsDouble())))
+                                                        formatApproximately(
+                                                                it.states().getAsDouble())))
                                 .collect(joining());
         if (estimate.complete()) {
             return Sentence.good("Fully explored: ", exploredText);
         }
         return estimate.forecast()
                 .map(it ->
-                        Sentence.careful(
+                        Sentence.caution(
                                 it.whyEndless().isPresent() ? "Unbounded: " : "Estimate: ",
-                                forecast(it) + ". Explored " + exploredText))
+                                describeForecast(it) + ". Explored " + exploredText))
                 .orElse(
-                        Sentence.careful(
+                        Sentence.caution(
                                 "No estimate: ",
                                 "too few levels to extrapolate. Explored " + exploredText));
     }
 
     /// Describes the predicted number of states, or why the state space appears unbounded.
-    public static String forecast(Forecast forecast) {
+    public static String describeForecast(Forecast forecast) {
         return forecast.whyEndless()
                 .orElseGet(() ->
                         Double.isInfinite(forecast.states())
                                 ? "more than %s states, and still growing"
-                                        .formatted(approximate(forecast.low()))
+                                        .formatted(formatApproximately(forecast.low()))
                                 : "about %s states in all (90%% interval: %s to %s)"
                                         .formatted(
-                                                approximate(forecast.states()),
-                                                approximate(forecast.low()),
-                                                approximate(forecast.high())));
+                                                formatApproximately(forecast.states()),
+                                                formatApproximately(forecast.low()),
+                                                formatApproximately(forecast.high())));
     }
 
-    private static String approximate(double states) {
-        if (Double.isInfinite(states)) {
+    private static String formatApproximately(double stateCount) {
+        if (Double.isInfinite(stateCount)) {
             return "infinity";
         }
-        return states < 1e6
-                ? count(Math.round(states))
-                : String.format(Locale.ROOT, "%.1e", states).replace("e+0", "e").replace("e+", "e");
+        return stateCount < 1e6
+                ? formatCount(Math.round(stateCount))
+                : String.format(Locale.ROOT, "%.1e", stateCount)
+                        .replace("e+0", "e")
+                        .replace("e+", "e");
     }
 }

@@ -1,4 +1,4 @@
-/// The `estimate` operation. [Estimation] predicts the size of a state space, and
+/// The `estimate` operation. [StateSpaceEstimation] predicts the size of a state space, and
 /// [EstimateDocument] reports it with advice on reducing it.
 @NullMarked
 package dev.ironwright.invariants.internal.estimate;

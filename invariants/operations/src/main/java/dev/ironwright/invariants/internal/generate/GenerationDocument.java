@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.internal.generate;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
@@ -8,9 +8,9 @@ import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.loader.Sources;
@@ -25,96 +25,101 @@ final class GenerationDocument {
 
     private final DocumentBuilder out = new DocumentBuilder();
     private final List<Sentence> warnings = new ArrayList<>();
-    private final Sentence verdict;
+    private final Sentence verdictSentence;
     private final HandWritten editedFiles;
 
     GenerationDocument(Report report, HandWritten editedFiles) {
-        this.verdict = new VerdictSentence(report).all();
+        this.verdictSentence = new VerdictSentence(report).fullSentence();
         this.editedFiles = editedFiles;
-        SearchStatistics.add(report, out);
+        SearchStatistics.addStatistics(report, out);
     }
 
-    void note(Sentence note) {
-        if (note.mood() == Severity.CAUTION) {
+    void addNote(Sentence note) {
+        if (note.severity() == Severity.CAUTION) {
             warnings.add(note);
         } else {
-            out.text(note.toString());
+            out.addText(note.toString());
         }
     }
 
-    GenerationResult written(
-            Conformance.Counts counts, int files, Path folder, List<String> differences) {
-        if (!differences.isEmpty()) {
-            out.text(
+    GenerationResult writtenResult(
+            Conformance.Counts comparisonCounts,
+            int fileCount,
+            Path folder,
+            List<String> settingDifferences) {
+        if (!settingDifferences.isEmpty()) {
+            out.addText(
                     Severity.CAUTION,
                     1,
                     "Not checked: the verdict does not cover these server settings:");
-            differences.forEach(out::detail);
+            settingDifferences.forEach(out::addDetail);
         }
-        out.text("%s in %s".formatted(count(files, "file"), folder));
+        out.addText("%s in %s".formatted(formatCount(fileCount, "file"), folder));
         if (!editedFiles.isEmpty()) {
-            out.text("Edited files that were kept:");
-            editedFiles.paths().forEach(out::code);
+            out.addText("Edited files that were kept:");
+            editedFiles.paths().forEach(out::addCode);
         }
-        boolean isViolated = verdict.mood() == Severity.BAD;
+        boolean isViolated = verdictSentence.severity() == Severity.BAD;
         var text =
                 "all %s, %s and %s agree with the model."
                         .formatted(
-                                count(counts.cells(), "host step"),
-                                count(counts.starts(), "initial host state"),
-                                count(counts.messages(), "message"));
+                                formatCount(comparisonCounts.cells(), "host step"),
+                                formatCount(comparisonCounts.starts(), "initial host state"),
+                                formatCount(comparisonCounts.messages(), "message"));
         var remedy =
                 isViolated ? " The model fails its check: fix it before you deploy this code." : "";
-        return result(
+        return buildResult(
                 Status.WRITTEN,
                 new Sentence(
-                        isViolated ? Severity.CAUTION : verdict.mood(),
+                        isViolated ? Severity.CAUTION : verdictSentence.severity(),
                         "Code matches: ",
                         text + remedy),
-                verdict);
+                verdictSentence);
     }
 
-    GenerationResult different(Conformance.Different mismatches) {
+    GenerationResult mismatchResult(Conformance.Different mismatches) {
         for (var mismatch : mismatches.first()) {
-            out.text(Severity.BAD, 1, "Step: " + mismatch.where());
-            out.detail("model:     " + mismatch.expected());
-            out.detail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
+            out.addText(Severity.BAD, 1, "Step: " + mismatch.where());
+            out.addDetail("model:     " + mismatch.expected());
+            out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
         }
-        return rejected(
+        return rejectedResult(
                 "Different: ",
                 "the code and the model disagree on %s in %s; "
                         .formatted(
-                                count(mismatches.differing(), "result"),
-                                count(mismatches.counts().cells(), "host step")));
+                                formatCount(mismatches.differing(), "result"),
+                                formatCount(mismatches.counts().cells(), "host step")));
     }
 
-    GenerationResult uncompilable(List<String> errors) {
-        errors.forEach(out::code);
-        return rejected(
+    GenerationResult uncompilableResult(List<String> compileErrors) {
+        compileErrors.forEach(out::addCode);
+        return rejectedResult(
                 "Does not compile: ",
                 editedFiles.isEmpty() ? "this is a bug in the generator; " : "");
     }
 
-    GenerationResult cancelled() {
-        return result(Status.CANCELLED, Sentence.careful("Cancelled: ", "nothing was written."));
+    GenerationResult cancelledResult() {
+        return buildResult(
+                Status.CANCELLED, Sentence.caution("Cancelled: ", "nothing was written."));
     }
 
-    GenerationResult failed(Mistake error, Sources sources) {
-        out.gap();
+    GenerationResult modelErrorResult(Mistake error, Sources sources) {
+        out.addGap();
         out.add(new DocumentBlock.ModelError(error, sources));
-        return result(Status.MODEL_FAILED, Sentence.bad("Error: ", error.what() + "."));
+        return buildResult(Status.MODEL_FAILED, Sentence.bad("Error: ", error.what() + "."));
     }
 
     /// Builds the result for code that does not compile or differs from the model. The model
     /// check's verdict is put in the report's body, so that the report does not end with
     /// "Holds".
-    private GenerationResult rejected(String headline, String cause) {
-        out.text(verdict.toString());
-        return result(Status.DIFFERENT, Sentence.bad(headline, cause + "nothing was written."));
+    private GenerationResult rejectedResult(String headline, String cause) {
+        out.addText(verdictSentence.toString());
+        return buildResult(
+                Status.DIFFERENT, Sentence.bad(headline, cause + "nothing was written."));
     }
 
-    private GenerationResult result(Status status, Sentence... conclusion) {
+    private GenerationResult buildResult(Status status, Sentence... conclusion) {
         return new GenerationResult(
-                status, new Document(out.build().body(), warnings, List.of(conclusion)));
+                status, new ReportDocument(out.build().body(), warnings, List.of(conclusion)));
     }
 }

@@ -18,35 +18,41 @@ import java.util.function.Consumer;
 /// A request to decide whether the conjunction of some invariants is inductive within the
 /// bounds.
 ///
-/// @param properties other claims that the invariants must imply
-/// @param plan the time limit, and the limits of the search that finds the reachable states
+/// @param propertyNames other claims that the invariants must imply
+/// @param searchPlan the time limit, and the limits of the search that finds the reachable states
 public record InductionCheck(
-        Instance instance, List<String> invariants, List<String> properties, Plan plan) {
+        Instance instance,
+        List<String> invariantNames,
+        List<String> propertyNames,
+        Plan searchPlan) {
 
     /// The default state limit of the search for reachable states.
-    public static final long MAX_STATES = 2_000_000;
+    public static final long DEFAULT_MAX_STATES = 2_000_000;
 
     /// Returns the names of the claims that can be part of an inductive invariant.
-    public static List<String> candidates(Model model) {
+    public static List<String> candidateInvariantNames(Model model) {
         return model.claims().stream()
                 .filter(claim -> claim.is(Invariant.class) || claim.is(Witnessed.class))
                 .map(ClaimType::name)
                 .toList();
     }
 
-    public InductionReport run(Control control, Consumer<String> progress) {
+    public InductionReport run(Control control, Consumer<String> progressListener) {
         var request =
                 new InductionRequest(
-                        invariants,
-                        properties,
-                        InductionLimits.DEFAULT.withTime(plan.maxTime()),
-                        plan);
+                        invariantNames,
+                        propertyNames,
+                        InductionLimits.DEFAULT.withTotalTimeLimit(searchPlan.maxTime()),
+                        searchPlan);
         return Induction.decide(
                 instance,
                 request,
                 control,
-                (done, total, task) ->
-                        progress.accept(
-                                total == 0 ? task : "%d of %d  %s".formatted(done, total, task)));
+                (completedCount, totalCount, taskName) ->
+                        progressListener.accept(
+                                totalCount == 0
+                                        ? taskName
+                                        : "%d of %d  %s"
+                                                .formatted(completedCount, totalCount, taskName)));
     }
 }

@@ -1,25 +1,25 @@
 package dev.ironwright.invariants.internal.induct;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import com.google.common.collect.Multimaps;
 
-import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionReport.Consecution;
+import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
-import dev.ironwright.invariants.induction.counterexample.Reach;
-import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
+import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
-import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.At;
 
@@ -31,299 +31,342 @@ import java.util.Set;
 
 /// Builds the report of an induction check: a matrix of invariants and actions, and the
 /// counterexamples to induction.
-public record InductionDocument(InductionReport result) {
+public record InductionDocument(InductionReport inductionReport) {
 
     /// Reports a check that ended before it could start, for the given reason.
-    public static Document undecided(String reason) {
+    public static ReportDocument undecidedReport(String reason) {
         var out = new DocumentBuilder();
-        out.warn(reason);
-        return out.build(List.of(Sentence.careful("unknown", ": nothing was decided")));
+        out.addWarning(reason);
+        return out.build(List.of(Sentence.caution("unknown", ": nothing was decided")));
     }
 
-    public Document full() {
+    public ReportDocument fullReport() {
         var out = new DocumentBuilder();
         addMatrix(out);
         addOverview(out);
-        result.matrix().forEach(consecution -> addCounterexample(consecution, out));
-        for (var each : result.implications()) {
-            if (each.answer() instanceof InductionAnswer.Broken(var example)) {
+        inductionReport
+                .consecutionResults()
+                .forEach(consecution -> addCounterexample(consecution, out));
+        for (var implication : inductionReport.implications()) {
+            if (implication.outcome() instanceof ObligationOutcome.Broken(var counterexample)) {
                 addCounterexample(
-                        "The invariants do not imply " + each.property(),
-                        "violates " + each.property(),
-                        example,
+                        "The invariants do not imply " + implication.propertyName(),
+                        "violates " + implication.propertyName(),
+                        counterexample,
                         out);
             }
         }
-        return out.build(List.of(verdict()));
+        return out.build(List.of(verdictSentence()));
     }
 
     /// Returns the report without the matrix and its counterexamples.
-    public Document summary() {
+    public ReportDocument summaryReport() {
         var out = new DocumentBuilder();
         addOverview(out);
-        return out.build(List.of(verdict()));
+        return out.build(List.of(verdictSentence()));
     }
 
     /// Reports whether one action preserves one invariant.
-    public Document cell(Consecution consecution) {
+    public ReportDocument consecutionReport(Consecution consecution) {
         var out = new DocumentBuilder();
-        var status = status(consecution.answer());
-        out.heading(consecution.invariant() + " after " + consecution.action());
-        out.text(
-                status.mood(),
+        var statusText = statusText(consecution.outcome());
+        out.addHeading(consecution.invariantName() + " after " + consecution.actionName());
+        out.addText(
+                statusText.severity(),
                 1,
                 "%s (%s, %s)"
                         .formatted(
-                                status.text(),
-                                count(consecution.cases(), "transition"),
-                                Words.duration(consecution.time())));
-        if (consecution.answer() instanceof InductionAnswer.Unknown(var reason)) {
-            out.text(reason);
+                                statusText.text(),
+                                formatCount(consecution.transitionCount(), "transition"),
+                                TextFormat.formatDuration(consecution.timeSpent())));
+        if (consecution.outcome() instanceof ObligationOutcome.Unknown(var reason)) {
+            out.addText(reason);
         }
         addCounterexample(consecution, out);
         return out.build();
     }
 
-    public static DocumentBlock.Text status(InductionAnswer answer) {
-        return status(
-                answer instanceof InductionAnswer.Broken, answer instanceof InductionAnswer.Holds);
+    public static DocumentBlock.Text statusText(ObligationOutcome checkOutcome) {
+        return statusText(
+                checkOutcome instanceof ObligationOutcome.Broken,
+                checkOutcome instanceof ObligationOutcome.Holds);
     }
 
-    private static DocumentBlock.Text status(boolean broken, boolean holds) {
-        if (broken) {
+    private static DocumentBlock.Text statusText(boolean isBroken, boolean isPreserved) {
+        if (isBroken) {
             return DocumentBlock.Text.of(Severity.BAD, "BROKEN");
         }
-        return holds
+        return isPreserved
                 ? DocumentBlock.Text.of(Severity.GOOD, "holds")
                 : DocumentBlock.Text.of(Severity.CAUTION, "unknown");
     }
 
     /// Returns whether an invariant holds in the initial states.
-    public DocumentBlock.Text initially(String invariant) {
-        return result.initiation().stream()
-                .filter(it -> it.invariant().equals(invariant))
+    public DocumentBlock.Text initiationStatus(String invariantName) {
+        return inductionReport.initiationResults().stream()
+                .filter(it -> it.invariantName().equals(invariantName))
                 .findFirst()
-                .map(it -> status(it.failure().isPresent(), it.undecided().isEmpty()))
+                .map(it -> statusText(it.failure().isPresent(), it.undecidedReason().isEmpty()))
                 .orElse(DocumentBlock.Text.of(""));
     }
 
     private void addMatrix(DocumentBuilder out) {
-        var actions = result.matrix().stream().map(Consecution::action).distinct().toList();
+        var actionNames =
+                inductionReport.consecutionResults().stream()
+                        .map(Consecution::actionName)
+                        .distinct()
+                        .toList();
         var header = new ArrayList<>(List.of("", "initially"));
-        header.addAll(actions);
+        header.addAll(actionNames);
         header.add("time");
-        var rows = new ArrayList<List<DocumentBlock.Text>>();
-        Multimaps.index(result.matrix(), Consecution::invariant)
+        var tableRows = new ArrayList<List<DocumentBlock.Text>>();
+        Multimaps.index(inductionReport.consecutionResults(), Consecution::invariantName)
                 .asMap()
-                .forEach((name, consecutions) -> {
-                    var row =
-                            new ArrayList<>(List.of(DocumentBlock.Text.of(name), initially(name)));
-                    actions.forEach(_ -> row.add(DocumentBlock.Text.of("")));
-                    consecutions.forEach(
-                            it -> row.set(2 + actions.indexOf(it.action()), status(it.answer())));
-                    var time =
+                .forEach((invariantName, consecutions) -> {
+                    var tableRow =
+                            new ArrayList<>(
+                                    List.of(
+                                            DocumentBlock.Text.of(invariantName),
+                                            initiationStatus(invariantName)));
+                    actionNames.forEach(_ -> tableRow.add(DocumentBlock.Text.of("")));
+                    consecutions.forEach(it ->
+                            tableRow.set(
+                                    2 + actionNames.indexOf(it.actionName()),
+                                    statusText(it.outcome())));
+                    var totalTime =
                             consecutions.stream()
-                                    .map(Consecution::time)
+                                    .map(Consecution::timeSpent)
                                     .reduce(Duration.ZERO, Duration::plus);
-                    row.add(DocumentBlock.Text.of(Words.duration(time)));
-                    rows.add(row);
+                    tableRow.add(DocumentBlock.Text.of(TextFormat.formatDuration(totalTime)));
+                    tableRows.add(tableRow);
                 });
-        out.table(header, rows);
-        out.gap();
+        out.addTable(header, tableRows);
+        out.addGap();
     }
 
     private void addOverview(DocumentBuilder out) {
-        for (var each : result.implications()) {
-            var status = status(each.answer());
-            out.text(
-                    status.mood(),
+        for (var checkResult : inductionReport.implications()) {
+            var statusText = statusText(checkResult.outcome());
+            out.addText(
+                    statusText.severity(),
                     1,
                     "implies %s: %s  %s"
                             .formatted(
-                                    each.property(), status.text(), Words.duration(each.time())));
+                                    checkResult.propertyName(),
+                                    statusText.text(),
+                                    TextFormat.formatDuration(checkResult.timeSpent())));
         }
-        if (!result.sizes().isEmpty()) {
-            out.text(
+        if (!inductionReport.domainSizes().isEmpty()) {
+            out.addText(
                     "About 10^%d type-correct states, reachable or not"
-                            .formatted(result.states().toString().length() - 1));
-            out.items(
+                            .formatted(inductionReport.stateCount().toString().length() - 1));
+            out.addItems(
                     "Domain sizes",
-                    result.sizes().stream()
-                            .map(it -> it.what() + ": " + count(it.values()))
+                    inductionReport.domainSizes().stream()
+                            .map(it -> it.subjectName() + ": " + formatCount(it.valueCount()))
                             .toList());
         }
-        domains(result.domains(), out);
-        result.copies().forEach(each -> out.text(each.words()));
-        refinements(result, out);
-        dependencies(result.needs(), out);
-        result.undecided()
-                .forEach((reason, what) ->
-                        out.warn(
+        addDomains(inductionReport.fieldDomains(), out);
+        inductionReport
+                .packetCopyBounds()
+                .forEach(checkResult -> out.addText(checkResult.describe()));
+        addRefinements(inductionReport, out);
+        addDependencies(inductionReport.dependencies(), out);
+        inductionReport
+                .undecidedByReason()
+                .forEach((reason, undecidedChecks) ->
+                        out.addWarning(
                                 reason.replaceFirst("\\.$", "")
                                         + ". Undecided: "
-                                        + String.join("; ", what)));
-        for (var each : result.initiation()) {
-            each.failure()
+                                        + String.join("; ", undecidedChecks)));
+        for (var checkResult : inductionReport.initiationResults()) {
+            checkResult
+                    .failure()
                     .ifPresent(failure ->
-                            out.text(
+                            out.addText(
                                     Severity.BAD,
                                     1,
-                                    each.invariant()
+                                    checkResult.invariantName()
                                             + " is false initially: "
-                                            + Calls.of(result.instance()).text(failure.tuple())));
+                                            + CallFormatter.of(inductionReport.instance())
+                                                    .formatCall(failure.violatedClaim())));
         }
     }
 
     private void addCounterexample(Consecution consecution, DocumentBuilder out) {
-        if (consecution.answer() instanceof InductionAnswer.Broken(var example)) {
+        if (consecution.outcome() instanceof ObligationOutcome.Broken(var counterexample)) {
             addCounterexample(
-                    consecution.action() + " breaks " + consecution.invariant(),
-                    "breaks %s by %s".formatted(consecution.invariant(), consecution.action()),
-                    example,
+                    consecution.actionName() + " breaks " + consecution.invariantName(),
+                    "breaks %s by %s"
+                            .formatted(consecution.invariantName(), consecution.actionName()),
+                    counterexample,
                     out);
         }
     }
 
     private void addCounterexample(
-            String caption, String title, Counterexample example, DocumentBuilder out) {
-        var instance = result.instance();
+            String caption, String title, Counterexample counterexample, DocumentBuilder out) {
+        var instance = inductionReport.instance();
         var reachabilityText =
-                switch (example.reach()) {
-                    case Reach.Reachable _ -> " from a reachable state";
-                    case Reach.Unreachable _ -> " from an unreachable state";
-                    case Reach.Unknown _ -> " from a state that may be unreachable";
+                switch (counterexample.reachability()) {
+                    case ReachabilityResult.Reachable _ -> " from a reachable state";
+                    case ReachabilityResult.Unreachable _ -> " from an unreachable state";
+                    case ReachabilityResult.Unknown _ -> " from a state that may be unreachable";
                 };
-        var detail =
-                example.tuple().map(Calls.of(instance)::text).or(example::explanation).orElse("");
+        var violationDetail =
+                counterexample
+                        .violatedClaim()
+                        .map(CallFormatter.of(instance)::formatCall)
+                        .or(counterexample::explanation)
+                        .orElse("");
         out.add(
-                new DocumentBlock.Steps(
+                new DocumentBlock.FullTrace(
                         caption + "," + reachabilityText,
                         instance,
                         new TitledTrace(
-                                example.trace(),
+                                counterexample.trace(),
                                 "not-inductive",
                                 title + reachabilityText,
-                                detail)));
-        example.tuple()
+                                violationDetail)));
+        counterexample
+                .violatedClaim()
                 .ifPresent(it ->
-                        out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(it, instance)));
-        example.explanation().ifPresent(out::text);
-        if (!example.pattern().isEmpty()) {
-            out.text("Relevant parts of the state:");
+                        out.addText(
+                                Severity.BAD,
+                                1,
+                                "false: " + ModelDescriptions.formatClaimInstance(it, instance)));
+        counterexample.explanation().ifPresent(out::addText);
+        if (!counterexample.relevantParts().isEmpty()) {
+            out.addText("Relevant parts of the state:");
         }
-        example.pattern().forEach(part -> out.detail(describeRelevantPart(part)));
-        switch (example.reach()) {
-            case Reach.Reachable(var trace) -> {
+        counterexample
+                .relevantParts()
+                .forEach(relevantPart -> out.addDetail(describeRelevantPart(relevantPart)));
+        switch (counterexample.reachability()) {
+            case ReachabilityResult.Reachable(var trace) -> {
                 out.add(
-                        new DocumentBlock.Steps(
+                        new DocumentBlock.FullTrace(
                                 "This is a bug, as this trace from an initial state shows",
                                 instance,
-                                new TitledTrace(trace, "violated", title, detail)));
+                                new TitledTrace(trace, "violated", title, violationDetail)));
                 return;
             }
-            case Reach.Unreachable(long states) ->
-                    out.text(
+            case ReachabilityResult.Unreachable(long stateCount) ->
+                    out.addText(
                             "The state is unreachable within the bounds (%s explored)."
-                                            .formatted(count(states, "state"))
+                                            .formatted(formatCount(stateCount, "state"))
                                     + " Strengthen the invariants to exclude it.");
-            case Reach.Unknown(var reason) -> out.text("Reachability is unknown: " + reason + ".");
+            case ReachabilityResult.Unknown(var reason) ->
+                    out.addText("Reachability is unknown: " + reason + ".");
         }
-        if (example.skeleton().isEmpty()) {
-            out.text(example.advice());
+        if (counterexample.suggestedLemma().isEmpty()) {
+            out.addText(counterexample.adviceWithoutLemma());
         } else {
-            out.text("Suggested invariant, which holds in all explored states:");
-            out.code(example.skeleton());
+            out.addText("Suggested invariant, which holds in all explored states:");
+            out.addCode(counterexample.suggestedLemma());
         }
-        out.gap();
+        out.addGap();
     }
 
-    private static String describeRelevantPart(RelevantPart part) {
-        return switch (part) {
-            case RelevantPart.Part(var what, var value, var irrelevantFields) ->
-                    what
+    private static String describeRelevantPart(RelevantStatePart relevantPart) {
+        return switch (relevantPart) {
+            case RelevantStatePart.RequiredValue(
+                            var variableName,
+                            var value,
+                            var irrelevantFields) ->
+                    variableName
                             + " = "
-                            + ValueText.of(value instanceof At<?> at ? at.state() : value)
+                            + ValueText.of(
+                                    value instanceof At<?> hostState ? hostState.state() : value)
                             + describeIrrelevantFields(irrelevantFields);
-            case RelevantPart.Present(var packet, var irrelevantFields) ->
+            case RelevantStatePart.RequiredPacket(var packet, var irrelevantFields) ->
                     "in the network: "
                             + ValueText.of(packet)
                             + describeIrrelevantFields(irrelevantFields);
-            case RelevantPart.Missing(long candidates) ->
-                    "absent: " + count(candidates, "candidate") + " that would satisfy the claim";
+            case RelevantStatePart.AbsentPackets(long candidateCount) ->
+                    "absent: "
+                            + formatCount(candidateCount, "candidate")
+                            + " that would satisfy the claim";
         };
     }
 
     private static String describeIrrelevantFields(Set<String> fields) {
         return fields.isEmpty()
                 ? ""
-                : ", for any value of " + Words.list(fields.stream().sorted().toList());
+                : ", for any value of " + TextFormat.joinWithAnd(fields.stream().sorted().toList());
     }
 
-    private Sentence verdict() {
-        var statistics =
-                count(result.problems(), "solver call") + ", " + Words.duration(result.elapsed());
-        if (result.isRefuted()) {
-            return Sentence.bad("not inductive", ": " + statistics);
+    private Sentence verdictSentence() {
+        var statisticsText =
+                formatCount(inductionReport.solverCallCount(), "solver call")
+                        + ", "
+                        + TextFormat.formatDuration(inductionReport.elapsed());
+        if (inductionReport.isRefuted()) {
+            return Sentence.bad("not inductive", ": " + statisticsText);
         }
-        var assumptionNote = result.assumptions().isEmpty() ? "" : ", under the listed assumptions";
-        return result.isInductive()
+        var assumptionNote =
+                inductionReport.assumptions().isEmpty() ? "" : ", under the listed assumptions";
+        return inductionReport.isInductive()
                 ? Sentence.good(
                         "inductive",
                         " within the bounds"
-                                + qualifier(result.domains())
+                                + domainQualifier(inductionReport.fieldDomains())
                                 + assumptionNote
                                 + ": "
-                                + statistics)
-                : Sentence.careful("unknown", ": not everything was decided; " + statistics);
+                                + statisticsText)
+                : Sentence.caution("unknown", ": not everything was decided; " + statisticsText);
     }
 
-    static void domains(List<FieldDomain> domains, DocumentBuilder out) {
-        out.items(
+    static void addDomains(List<FieldDomain> domains, DocumentBuilder out) {
+        out.addItems(
                 "Domains derived from exploration",
                 domains.stream()
-                        .filter(it -> !it.restricted())
-                        .map(it -> it.field() + ": " + it.values())
+                        .filter(it -> !it.isRestricted())
+                        .map(it -> it.fieldName() + ": " + it.valuesDescription())
                         .toList());
         domains.stream()
-                .filter(FieldDomain::restricted)
+                .filter(FieldDomain::isRestricted)
                 .forEach(it ->
-                        out.warn(
+                        out.addWarning(
                                 "the domain of %s is too large, so it has %s"
                                         .formatted(
-                                                it.field(), it.values().replaceFirst("\\.$", ""))));
+                                                it.fieldName(),
+                                                it.valuesDescription().replaceFirst("\\.$", ""))));
     }
 
     /// Returns the words that limit a verdict to the domains that were used.
-    static String qualifier(List<FieldDomain> domains) {
-        if (domains.stream().anyMatch(FieldDomain::restricted)) {
+    static String domainQualifier(List<FieldDomain> domains) {
+        if (domains.stream().anyMatch(FieldDomain::isRestricted)) {
             return " and the restricted domains";
         }
         return domains.isEmpty() ? "" : " and the derived domains";
     }
 
-    static void refinements(InductionReport report, DocumentBuilder out) {
-        report.refinements()
-                .forEach((name, answer) -> {
-                    var hint = ". Add --property %s to induct ".formatted(name);
-                    switch (answer) {
-                        case InductionAnswer.Holds _ ->
-                                out.text(
+    static void addRefinements(InductionReport report, DocumentBuilder out) {
+        report.refinementOutcomes()
+                .forEach((refinementName, checkOutcome) -> {
+                    var hint = ". Add --property %s to induct ".formatted(refinementName);
+                    switch (checkOutcome) {
+                        case ObligationOutcome.Holds _ ->
+                                out.addText(
                                         Severity.GOOD,
                                         1,
-                                        "refinement " + name + " follows from the invariants");
-                        case InductionAnswer.Broken _ ->
-                                out.text(
+                                        "refinement "
+                                                + refinementName
+                                                + " follows from the invariants");
+                        case ObligationOutcome.Broken _ ->
+                                out.addText(
                                         Severity.CAUTION,
                                         1,
                                         "refinement "
-                                                + name
+                                                + refinementName
                                                 + " does not follow from these invariants"
                                                 + hint
                                                 + "to see why.");
-                        case InductionAnswer.Unknown(var reason) ->
-                                out.text(
+                        case ObligationOutcome.Unknown(var reason) ->
+                                out.addText(
                                         "refinement "
-                                                + name
+                                                + refinementName
                                                 + " was not checked: "
                                                 + reason.replaceFirst("\\.$", "")
                                                 + ".");
@@ -331,12 +374,12 @@ public record InductionDocument(InductionReport result) {
                 });
     }
 
-    static void dependencies(Map<String, List<String>> dependencies, DocumentBuilder out) {
+    static void addDependencies(Map<String, List<String>> dependencies, DocumentBuilder out) {
         if (dependencies.values().stream()
                 .anyMatch(requiredInvariants -> !requiredInvariants.isEmpty())) {
-            out.heading("Dependencies");
-            dependencies.forEach(
-                    (name, requiredInvariants) -> out.items(name + " needs", requiredInvariants));
+            out.addHeading("Dependencies");
+            dependencies.forEach((invariantName, requiredInvariants) ->
+                    out.addItems(invariantName + " needs", requiredInvariants));
         }
     }
 }

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -28,51 +28,60 @@ import java.util.function.Consumer;
 /// A request to infer lemmas that make properties inductive. The printed lemmas are then compiled
 /// into the model and checked by induction, as a user would check them.
 ///
-/// @param plan the time limit, and the limits of the search for a violation
-public record InferenceCheck(Loaded loaded, Instance instance, List<String> properties, Plan plan) {
+/// @param searchPlan the time limit, and the limits of the search for a violation
+public record InferenceCheck(
+        Loaded loadedModel, Instance instance, List<String> propertyNames, Plan searchPlan) {
 
-    public InferenceResult run(Control control, Consumer<String> progress) {
+    public InferenceResult run(Control control, Consumer<String> progressListener) {
         var stopwatch = Stopwatch.createStarted();
-        var source = LemmaSource.of(loaded);
+        var lemmaSource = LemmaInserter.of(loadedModel);
         var request =
                 new InferenceRequest(
-                        properties,
-                        InductionLimits.DEFAULT.withTime(plan.maxTime()),
-                        plan,
-                        type -> source.filter(it -> it.imports(type)).isPresent());
-        var outcome = Induction.infer(instance, request, control, progress);
-        Optional<InductionReport> report = Optional.empty();
+                        propertyNames,
+                        InductionLimits.DEFAULT.withTotalTimeLimit(searchPlan.maxTime()),
+                        searchPlan,
+                        type -> lemmaSource.filter(it -> it.importsType(type)).isPresent());
+        var outcome = Induction.infer(instance, request, control, progressListener);
+        Optional<InductionReport> confirmationReport = Optional.empty();
         Optional<String> unconfirmedReason = Optional.empty();
         if (outcome instanceof InferenceOutcome.Inductive inductiveResult) {
-            progress.accept("confirming the lemmas with induct");
-            var remainingTime = plan.maxTime().minus(stopwatch.elapsed());
+            progressListener.accept("confirming the lemmas with induct");
+            var remainingTime = searchPlan.maxTime().minus(stopwatch.elapsed());
             try {
-                report = Optional.of(confirm(inductiveResult, remainingTime, control));
-                unconfirmedReason = report.get().undecided().keySet().stream().findFirst();
+                confirmationReport =
+                        Optional.of(confirmByInduction(inductiveResult, remainingTime, control));
+                unconfirmedReason =
+                        confirmationReport.get().undecidedByReason().keySet().stream().findFirst();
             } catch (InductionException e) {
                 unconfirmedReason = Optional.of(String.valueOf(e.getMessage()));
             } catch (LoadException | MistakeException e) {
-                outcome = rejected("they do not compile or run in the model: " + e.getMessage());
+                outcome =
+                        rejectedOutcome(
+                                "they do not compile or run in the model: " + e.getMessage());
             }
-            if (report.filter(InductionReport::isRefuted).isPresent()) {
-                outcome = rejected("induct refutes " + String.join(", ", report.get().broken()));
+            if (confirmationReport.filter(InductionReport::isRefuted).isPresent()) {
+                outcome =
+                        rejectedOutcome(
+                                "induct refutes "
+                                        + String.join(
+                                                ", ", confirmationReport.get().brokenClaimNames()));
             }
         }
         return new InferenceResult(
                 instance,
-                request.properties(),
+                request.propertyNames(),
                 outcome,
-                report,
+                confirmationReport,
                 unconfirmedReason,
                 stopwatch.elapsed(),
                 control.stopped());
     }
 
-    private static InferenceOutcome rejected(String reason) {
+    private static InferenceOutcome rejectedOutcome(String reason) {
         return new InferenceOutcome.Unknown("lemmas were found, but " + reason, Optional.empty());
     }
 
-    private InductionReport confirm(
+    private InductionReport confirmByInduction(
             InferenceOutcome.Inductive inductiveResult, Duration remainingTime, Control control) {
         if (!remainingTime.isPositive() || control.stopped()) {
             throw new InductionException(
@@ -81,28 +90,31 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
         var instanceWithLemmas = instance;
         if (!inductiveResult.lemmas().isEmpty()) {
             var editedFile =
-                    LemmaSource.of(loaded)
+                    LemmaInserter.of(loadedModel)
                             .orElseThrow(() ->
                                     new InductionException("the model's source is unavailable"))
-                            .with(inductiveResult.lemmas());
+                            .sourceWithLemmas(inductiveResult.lemmas());
             var files =
-                    loaded.sources().files().stream()
+                    loadedModel.sources().files().stream()
                             .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
                             .toList();
-            var settings = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
+            var settings =
+                    Maps.transformValues(
+                            ModelDescriptions.boundValues(instance),
+                            ModelDescriptions::formatBoundValue);
             instanceWithLemmas =
-                    Loader.recompile(loaded.model(), files)
+                    Loader.recompile(loadedModel.model(), files)
                             .model()
                             .within(settings, Optional.of(instance.setup().network()));
         }
-        var names = new ArrayList<>(properties);
-        inductiveResult.lemmas().forEach(lemma -> names.add(lemma.name()));
+        var invariantNames = new ArrayList<>(propertyNames);
+        inductiveResult.lemmas().forEach(lemma -> invariantNames.add(lemma.name()));
         var request =
                 new InductionRequest(
-                        names,
+                        invariantNames,
                         List.of(),
-                        InductionLimits.DEFAULT.withTime(remainingTime),
-                        plan.withMaxTime(remainingTime),
+                        InductionLimits.DEFAULT.withTotalTimeLimit(remainingTime),
+                        searchPlan.withMaxTime(remainingTime),
                         false);
         return Induction.decide(instanceWithLemmas, request, control, Induction.Listener.SILENT);
     }

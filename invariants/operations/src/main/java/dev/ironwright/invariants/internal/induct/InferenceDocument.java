@@ -4,15 +4,15 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
 
@@ -21,65 +21,67 @@ import java.util.Collections;
 import java.util.List;
 
 /// Builds the report of an inference: the lemmas, their dependencies, and what was shown.
-public record InferenceDocument(InferenceResult result) {
+public record InferenceDocument(InferenceResult inferenceResult) {
 
-    private static final int MAX_LISTED = 5;
+    private static final int MAX_LISTED_INSTANCES = 5;
 
-    public Document full() {
+    public ReportDocument fullReport() {
         var out = new DocumentBuilder();
-        if (result.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
+        if (inferenceResult.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
             if (!inductiveResult.lemmas().isEmpty()) {
-                out.heading(
-                        "Add these lemmas to " + result.instance().model().type().getSimpleName());
+                out.addHeading(
+                        "Add these lemmas to "
+                                + inferenceResult.instance().model().type().getSimpleName());
             }
             for (var lemma : inductiveResult.lemmas()) {
-                out.gap();
-                out.code(lemma.source());
+                out.addGap();
+                out.addCode(lemma.javaSource());
             }
-            InductionDocument.dependencies(inductiveResult.needs(), out);
+            InductionDocument.addDependencies(inductiveResult.dependencies(), out);
         }
         return buildWithVerdict(out);
     }
 
     /// Returns the report without the lemmas.
-    public Document summary() {
+    public ReportDocument summaryReport() {
         return buildWithVerdict(new DocumentBuilder());
     }
 
     /// Describes one lemma: its source, its dependencies and the counterexample that it excludes.
-    public Document lemma(InferenceOutcome.InferredLemma lemma) {
+    public ReportDocument lemmaReport(InferenceOutcome.InferredLemma lemma) {
         var out = new DocumentBuilder();
-        out.code(lemma.source());
-        if (result.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
-            out.items("Needs", inductiveResult.needs().getOrDefault(lemma.name(), List.of()));
-            out.items(
+        out.addCode(lemma.javaSource());
+        if (inferenceResult.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
+            out.addItems(
+                    "Needs", inductiveResult.dependencies().getOrDefault(lemma.name(), List.of()));
+            out.addItems(
                     "Needed by",
                     List.copyOf(
                             Maps.filterValues(
-                                            inductiveResult.needs(),
+                                            inductiveResult.dependencies(),
                                             it -> it.contains(lemma.name()))
                                     .keySet()));
         }
-        lemma.excludes()
+        lemma.excludedCounterexample()
                 .ifPresent(counterexample ->
                         addCounterexample("Without this lemma, ", counterexample, out));
         return out.build();
     }
 
-    private Document buildWithVerdict(DocumentBuilder out) {
-        var time = Words.duration(result.elapsed());
-        var subject = Words.list(result.properties());
+    private ReportDocument buildWithVerdict(DocumentBuilder out) {
+        var elapsedText = TextFormat.formatDuration(inferenceResult.elapsed());
+        var propertyListText = TextFormat.joinWithAnd(inferenceResult.propertyNames());
         return out.build(
                 List.of(
-                        switch (result.outcome()) {
+                        switch (inferenceResult.outcome()) {
                             case InferenceOutcome.Inductive inductiveResult ->
                                     describeInductive(inductiveResult, out);
-                            case InferenceOutcome.Violated violated -> {
-                                addViolation(violated, out);
+                            case InferenceOutcome.Violated violation -> {
+                                addViolation(violation, out);
                                 yield Sentence.bad(
                                         "violated",
                                         ": %s is false in a reachable state, so no lemma can help; %s"
-                                                .formatted(violated.property(), time));
+                                                .formatted(violation.property(), elapsedText));
                             }
                             case InferenceOutcome.NoInvariant(
                                             var counterexample,
@@ -91,15 +93,15 @@ public record InferenceDocument(InferenceResult result) {
                                         out);
                                 addAdvice(reachability, out);
                                 unsafeInstances.stream()
-                                        .limit(MAX_LISTED)
-                                        .forEach(each -> addExploration(each, out));
+                                        .limit(MAX_LISTED_INSTANCES)
+                                        .forEach(exploration -> addExploration(exploration, out));
                                 yield Sentence.bad(
                                         "not inductive",
                                         ": no lemmas of the supported form were found for %s%s; %s"
                                                 .formatted(
-                                                        subject,
+                                                        propertyListText,
                                                         otherBoundsRemark(unsafeInstances),
-                                                        time));
+                                                        elapsedText));
                             }
                             case InferenceOutcome.Unknown(var reason, var counterexample) -> {
                                 counterexample.ifPresent(it ->
@@ -107,9 +109,10 @@ public record InferenceDocument(InferenceResult result) {
                                                 "No simple lemma excludes the state from which ",
                                                 it,
                                                 out));
-                                out.warn(reason);
-                                yield Sentence.careful(
-                                        "unknown", ": no inductive invariant was found; " + time);
+                                out.addWarning(reason);
+                                yield Sentence.caution(
+                                        "unknown",
+                                        ": no inductive invariant was found; " + elapsedText);
                             }
                         }));
     }
@@ -117,68 +120,79 @@ public record InferenceDocument(InferenceResult result) {
     /// Returns a remark for the verdict if a property is violated at other bounds.
     private String otherBoundsRemark(List<InferenceOutcome.Exploration> explorations) {
         return explorations.stream()
-                .filter(it -> !Collections.disjoint(it.violated(), result.properties()))
+                .filter(it ->
+                        !Collections.disjoint(it.violatedClaims(), inferenceResult.propertyNames()))
                 .findFirst()
-                .map(it -> " (but violated at " + bounds(it.instance()) + ")")
+                .map(it -> " (but violated at " + describeBounds(it.instance()) + ")")
                 .orElse("");
     }
 
-    private void addViolation(InferenceOutcome.Violated violated, DocumentBuilder out) {
-        var instance = result.instance();
-        var verdict = new Verdict.Violated(violated.property(), violated.tuple(), violated.trace());
+    private void addViolation(InferenceOutcome.Violated violation, DocumentBuilder out) {
+        var instance = inferenceResult.instance();
+        var verdict =
+                new Verdict.Violated(
+                        violation.property(), violation.claimInstance(), violation.trace());
         out.add(
-                new DocumentBlock.Steps(
+                new DocumentBlock.FullTrace(
                         "This is a bug, as this trace from an initial state shows",
                         instance,
                         TitledTrace.of(instance, verdict).orElseThrow()));
-        out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(violated.tuple(), instance));
+        out.addText(
+                Severity.BAD,
+                1,
+                "false: "
+                        + ModelDescriptions.formatClaimInstance(
+                                violation.claimInstance(), instance));
     }
 
     private void addCounterexample(
-            String captionPrefix, InferenceOutcome.Breach counterexample, DocumentBuilder out) {
+            String captionPrefix,
+            InferenceOutcome.InductionCounterexample counterexample,
+            DocumentBuilder out) {
         var title =
                 "breaks %s by %s from a state that may be unreachable"
-                        .formatted(counterexample.claim(), counterexample.action());
-        var bounds =
-                counterexample.instance().bounds().equals(result.instance().bounds())
+                        .formatted(counterexample.claimName(), counterexample.actionName());
+        var boundsSuffix =
+                counterexample.instance().bounds().equals(inferenceResult.instance().bounds())
                         ? ""
-                        : ", at " + bounds(counterexample.instance());
+                        : ", at " + describeBounds(counterexample.instance());
         out.add(
-                new DocumentBlock.Steps(
+                new DocumentBlock.FullTrace(
                         captionPrefix
-                                + counterexample.action()
+                                + counterexample.actionName()
                                 + " breaks "
-                                + counterexample.claim()
-                                + bounds,
+                                + counterexample.claimName()
+                                + boundsSuffix,
                         counterexample.instance(),
                         new TitledTrace(
                                 counterexample.trace(),
                                 "not-inductive",
                                 title,
-                                counterexample.escape().orElse(""))));
+                                counterexample.domainViolation().orElse(""))));
         counterexample
-                .lemma()
-                .ifPresent(text ->
-                        out.text(
+                .lemmaDescription()
+                .ifPresent(lemmaDescription ->
+                        out.addText(
                                 "%s was tried as a lemma: %s"
-                                        .formatted(counterexample.claim(), text)));
+                                        .formatted(counterexample.claimName(), lemmaDescription)));
         counterexample
-                .escape()
-                .ifPresent(escapeDescription ->
-                        out.text("The step leaves the domains: " + escapeDescription + "."));
+                .domainViolation()
+                .ifPresent(domainViolation ->
+                        out.addText("The step leaves the domains: " + domainViolation + "."));
     }
 
-    private static void addAdvice(Reach reachability, DocumentBuilder out) {
+    private static void addAdvice(ReachabilityResult reachability, DocumentBuilder out) {
         switch (reachability) {
-            case Reach.Unreachable(long states) ->
-                    out.text(
+            case ReachabilityResult.Unreachable(long stateCount) ->
+                    out.addText(
                             "The properties hold in all %s."
-                                    .formatted(Words.count(states, "reachable state")));
-            case Reach.Unknown(var reason) ->
-                    out.text("No violation was found, but " + reason + ".");
-            case Reach.Reachable _ -> {}
+                                    .formatted(
+                                            TextFormat.formatCount(stateCount, "reachable state")));
+            case ReachabilityResult.Unknown(var reason) ->
+                    out.addText("No violation was found, but " + reason + ".");
+            case ReachabilityResult.Reachable _ -> {}
         }
-        out.text(
+        out.addText(
                 "A lemma compares up to three hosts, packets, variables or elements of their"
                     + " collections. It cannot require that a host or packet exists, count hosts or"
                     + " packets, or depend on their order. Add a helper method for a missing term,"
@@ -186,86 +200,97 @@ public record InferenceDocument(InferenceResult result) {
                     + " --property.");
     }
 
-    private static String bounds(Instance instance) {
-        var settings = ModelWords.settings(ModelWords.bounds(instance));
+    private static String describeBounds(Instance instance) {
+        var settings = ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
         return settings.isEmpty() ? "the only instance" : settings;
     }
 
     private Sentence describeInductive(
             InferenceOutcome.Inductive inductiveResult, DocumentBuilder out) {
         var evidence = inductiveResult.evidence();
-        out.heading("Evidence");
-        out.items("Inductive at", abridgedBounds(evidence.inductive()));
-        evidence.refuted()
+        out.addHeading("Evidence");
+        out.addItems("Inductive at", abridgedBounds(evidence.inductiveInstances()));
+        evidence.refutedInstance()
                 .ifPresent(it ->
-                        out.warn(
+                        out.addWarning(
                                 "the lemmas are not inductive at "
-                                        + bounds(it)
+                                        + describeBounds(it)
                                         + ", and no others were found for these bounds"));
-        out.text(
+        out.addText(
                 "Learned from %s of %s"
                         .formatted(
-                                Words.count(
-                                        evidence.learned().stream()
-                                                .mapToLong(InferenceOutcome.Exploration::states)
+                                TextFormat.formatCount(
+                                        evidence.trainingExplorations().stream()
+                                                .mapToLong(InferenceOutcome.Exploration::stateCount)
                                                 .sum(),
                                         "state"),
-                                Words.count(evidence.learned().size(), "instance")));
-        evidence.validated().forEach(each -> addExploration(each, out));
-        if (evidence.validated().isEmpty()) {
-            out.text("No further bounds were explored");
+                                TextFormat.formatCount(
+                                        evidence.trainingExplorations().size(), "instance")));
+        evidence.validationExplorations().forEach(exploration -> addExploration(exploration, out));
+        if (evidence.validationExplorations().isEmpty()) {
+            out.addText("No further bounds were explored");
         }
-        result.confirmation()
+        inferenceResult
+                .confirmationReport()
                 .filter(InductionReport::isInductive)
                 .ifPresent(report -> {
-                    out.text(
+                    out.addText(
                             Severity.GOOD,
                             1,
-                            "induct confirms the printed lemmas at " + bounds(result.instance()));
-                    InductionDocument.refinements(report, out);
+                            "induct confirms the printed lemmas at "
+                                    + describeBounds(inferenceResult.instance()));
+                    InductionDocument.addRefinements(report, out);
                 });
-        result.unconfirmed()
+        inferenceResult
+                .unconfirmedReason()
                 .ifPresent(reason ->
-                        out.warn(
+                        out.addWarning(
                                 "induct did not confirm the printed lemmas: "
                                         + reason.replaceFirst("\\.$", "")));
-        out.items("Never in flight twice, by the lemmas", inductiveResult.singleCopies());
-        InductionDocument.domains(inductiveResult.domains(), out);
-        if (!evidence.minimal()) {
-            out.warn("the search for unnecessary lemmas did not finish");
+        out.addItems("Never in flight twice, by the lemmas", inductiveResult.singleCopyMessages());
+        InductionDocument.addDomains(inductiveResult.domains(), out);
+        if (!evidence.isMinimal()) {
+            out.addWarning("the search for unnecessary lemmas did not finish");
         }
         return Sentence.good(
                 "inductive",
                 " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
                         .formatted(
-                                InductionDocument.qualifier(inductiveResult.domains()),
-                                Words.list(result.properties()),
-                                Words.count(inductiveResult.lemmas().size(), "lemma"),
-                                otherBoundsRemark(evidence.validated()),
-                                Words.duration(result.elapsed())));
+                                InductionDocument.domainQualifier(inductiveResult.domains()),
+                                TextFormat.joinWithAnd(inferenceResult.propertyNames()),
+                                TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"),
+                                otherBoundsRemark(evidence.validationExplorations()),
+                                TextFormat.formatDuration(inferenceResult.elapsed())));
     }
 
     private static List<String> abridgedBounds(List<Instance> instances) {
         var boundsTexts = new ArrayList<String>();
-        instances.stream().limit(MAX_LISTED).forEach(each -> boundsTexts.add(bounds(each)));
-        if (instances.size() > MAX_LISTED) {
-            boundsTexts.add(Words.count(instances.size() - MAX_LISTED, "more instance"));
+        instances.stream()
+                .limit(MAX_LISTED_INSTANCES)
+                .forEach(listedInstance -> boundsTexts.add(describeBounds(listedInstance)));
+        if (instances.size() > MAX_LISTED_INSTANCES) {
+            boundsTexts.add(
+                    TextFormat.formatCount(
+                            instances.size() - MAX_LISTED_INSTANCES, "more instance"));
         }
         return boundsTexts;
     }
 
-    private static void addExploration(InferenceOutcome.Exploration each, DocumentBuilder out) {
-        if (each.violated().isEmpty()) {
-            out.text(
+    private static void addExploration(
+            InferenceOutcome.Exploration exploration, DocumentBuilder out) {
+        if (exploration.violatedClaims().isEmpty()) {
+            out.addText(
                     "True in %s%s at %s, which was not used for learning"
                             .formatted(
-                                    each.complete() ? "all " : "a sample of ",
-                                    Words.count(each.states(), "state"),
-                                    bounds(each.instance())));
+                                    exploration.isComplete() ? "all " : "a sample of ",
+                                    TextFormat.formatCount(exploration.stateCount(), "state"),
+                                    describeBounds(exploration.instance())));
         } else {
-            out.warn(
+            out.addWarning(
                     "a reachable state at %s violates %s. Run check with these bounds to see a trace"
-                            .formatted(bounds(each.instance()), Words.list(each.violated())));
+                            .formatted(
+                                    describeBounds(exploration.instance()),
+                                    TextFormat.joinWithAnd(exploration.violatedClaims())));
         }
     }
 }

@@ -11,16 +11,18 @@ import java.util.Set;
 
 /// The result of an inference, with its independent confirmation.
 ///
-/// @param confirmation the induction check of the model with the printed lemmas compiled into it
-/// @param unconfirmed the reason why that check gave no verdict; empty if it did or was not needed
+/// @param confirmationReport the induction check of the model with the printed lemmas compiled
+///     into it
+/// @param unconfirmedReason the reason why that check gave no verdict; empty if it did or was
+///     not needed
 public record InferenceResult(
         Instance instance,
-        List<String> properties,
+        List<String> propertyNames,
         InferenceOutcome outcome,
-        Optional<InductionReport> confirmation,
-        Optional<String> unconfirmed,
+        Optional<InductionReport> confirmationReport,
+        Optional<String> unconfirmedReason,
         Duration elapsed,
-        boolean cancelled) {
+        boolean wasCancelled) {
 
     public List<InferenceOutcome.InferredLemma> lemmas() {
         return outcome instanceof InferenceOutcome.Inductive inductiveResult
@@ -29,11 +31,13 @@ public record InferenceResult(
     }
 
     /// Returns the claims that were shown to be violated or not preserved.
-    public Set<String> broken() {
+    public Set<String> brokenClaimNames() {
         return switch (outcome) {
-            case InferenceOutcome.Violated violated -> Set.of(violated.property());
-            case InferenceOutcome.NoInvariant(var breach, var _, var _) ->
-                    breach.lemma().isPresent() ? Set.copyOf(properties) : Set.of(breach.claim());
+            case InferenceOutcome.Violated violation -> Set.of(violation.property());
+            case InferenceOutcome.NoInvariant(var counterexample, var _, var _) ->
+                    counterexample.lemmaDescription().isPresent()
+                            ? Set.copyOf(propertyNames)
+                            : Set.of(counterexample.claimName());
             case InferenceOutcome.Inductive _, InferenceOutcome.Unknown _ -> Set.of();
         };
     }

@@ -1,14 +1,14 @@
 package dev.ironwright.invariants.internal.mutate;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.mutation.MutantRunner;
+import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.mutator.Kind;
@@ -21,28 +21,32 @@ import java.util.function.Consumer;
 
 /// A request to test a model's claims by checking mutants of the model.
 ///
-/// @param plan the limits for each mutant. The original model gets ten times as much time.
-/// @param kinds the kinds of mutation to apply
-/// @param limit the maximum number of mutants
+/// @param mutantPlan the limits for each mutant. The original model gets ten times as much time.
+/// @param mutationKinds the kinds of mutation to apply
+/// @param maxMutants the maximum number of mutants
 public record MutationTesting(
-        Loaded loaded, Instance instance, Plan plan, Set<Kind> kinds, int limit) {
+        Loaded loadedModel,
+        Instance instance,
+        Plan mutantPlan,
+        Set<Kind> mutationKinds,
+        int maxMutants) {
 
     /// The default time limit for each mutant.
-    public static final Duration BUDGET = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_TIME_PER_MUTANT = Duration.ofSeconds(10);
 
     public MutationTesting {
         // A mutant may loop within one step, which must not exceed the budget either.
-        if (plan.maxTime().compareTo(plan.stepTime()) < 0) {
-            plan = plan.withStepTime(plan.maxTime());
+        if (mutantPlan.maxTime().compareTo(mutantPlan.stepTime()) < 0) {
+            mutantPlan = mutantPlan.withStepTime(mutantPlan.maxTime());
         }
     }
 
     /// Requests all mutants, with the default budget.
-    public MutationTesting(Loaded loaded, Instance instance, boolean deadlock) {
+    public MutationTesting(Loaded loadedModel, Instance instance, boolean checksDeadlock) {
         this(
-                loaded,
+                loadedModel,
                 instance,
-                Plan.DEFAULT.withMaxTime(BUDGET).withDeadlock(deadlock),
+                Plan.DEFAULT.withMaxTime(DEFAULT_TIME_PER_MUTANT).withDeadlock(checksDeadlock),
                 Set.of(Kind.values()),
                 Integer.MAX_VALUE);
     }
@@ -50,36 +54,38 @@ public record MutationTesting(
     /// Checks the original model and, if it passes, each mutant.
     ///
     /// @param searchListener receives the progress of the original model's check
-    /// @param progress receives a message before each mutant
+    /// @param progressListener receives a message before each mutant
     /// @param onMutantTested receives the result of each mutant
     public MutationReport run(
             Control control,
             Progress.Listener searchListener,
-            Consumer<String> progress,
-            Consumer<Trial> onMutantTested) {
+            Consumer<String> progressListener,
+            Consumer<MutantTrial> onMutantTested) {
         var mutants =
-                Mutator.mutants(loaded).stream()
-                        .filter(it -> kinds.contains(it.kind()))
-                        .limit(limit)
+                Mutator.mutants(loadedModel).stream()
+                        .filter(it -> mutationKinds.contains(it.kind()))
+                        .limit(maxMutants)
                         .toList();
         var originalReport =
                 new ModelCheck(
                                 instance,
-                                plan.withMaxTime(plan.maxTime().multipliedBy(10)).withAllCells())
+                                mutantPlan
+                                        .withMaxTime(mutantPlan.maxTime().multipliedBy(10))
+                                        .withAllCells())
                         .run(control, searchListener)
                         .report();
-        var trials = new ArrayList<Trial>();
-        if (MutantRunner.isSound(originalReport.verdict())) {
-            var runner = new MutantRunner(originalReport, plan);
+        var trials = new ArrayList<MutantTrial>();
+        if (MutantRunner.isValidBaseline(originalReport.verdict())) {
+            var mutantRunner = new MutantRunner(originalReport, mutantPlan);
             for (var mutant : mutants) {
-                progress.accept(
+                progressListener.accept(
                         "%s of %s tested · now #%d %s"
                                 .formatted(
-                                        count(trials.size()),
-                                        count(mutants.size(), "mutant"),
+                                        formatCount(trials.size()),
+                                        formatCount(mutants.size(), "mutant"),
                                         mutant.id(),
                                         mutant.where()));
-                var trial = new Trial(mutant, runner.check(mutant, control));
+                var trial = new MutantTrial(mutant, mutantRunner.checkMutant(mutant, control));
                 if (control.stopped()) {
                     break;
                 }
@@ -87,6 +93,6 @@ public record MutationTesting(
                 onMutantTested.accept(trial);
             }
         }
-        return new MutationReport(originalReport, plan, mutants.size(), trials);
+        return new MutationReport(originalReport, mutantPlan, mutants.size(), trials);
     }
 }

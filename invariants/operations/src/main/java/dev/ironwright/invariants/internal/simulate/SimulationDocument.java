@@ -1,19 +1,19 @@
 package dev.ironwright.invariants.internal.simulate;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
-import dev.ironwright.invariants.report.ModelBounds;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Counterexamples;
-import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
 
@@ -22,74 +22,78 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Builds the report of a random simulation: the counterexample, if any, and the coverage.
-public record SimulationDocument(Instance instance, Sources sources, WalkReport result) {
+public record SimulationDocument(Instance instance, Sources sources, WalkReport walkReport) {
 
-    public Document full() {
+    public ReportDocument fullReport() {
         var out = new DocumentBuilder();
-        new Counterexamples(instance, sources, out)
-                .add(result.verdict(), "Counterexample", result.shrunkFrom());
-        var lengths = result.lengths();
-        var coverage = result.reach();
+        new CounterexampleWriter(instance, sources, out)
+                .addCounterexample(walkReport.verdict(), "Counterexample", walkReport.shrunkFrom());
+        var walkLengths = walkReport.lengths();
+        var coverage = walkReport.reach();
         var neverTakenActions =
                 coverage.actions().entrySet().stream()
                         .filter(it -> it.getValue() == 0)
                         .map(Map.Entry::getKey)
                         .toList();
         int actionCount = coverage.actions().size();
-        out.items(
+        out.addItems(
                 "",
                 List.of(
-                        count(lengths.walks(), "walk"),
-                        count(lengths.steps(), "step"),
-                        describeWalkLengths(lengths),
-                        "seed " + result.plan().seed(),
-                        Words.duration(result.elapsed())));
-        out.items(
+                        formatCount(walkLengths.walks(), "walk"),
+                        formatCount(walkLengths.steps(), "step"),
+                        describeWalkLengths(walkLengths),
+                        "seed " + walkReport.plan().seed(),
+                        TextFormat.formatDuration(walkReport.elapsed())));
+        out.addItems(
                 "Covered",
                 List.of(
-                        count(coverage.hostStates(), "host state"),
-                        count(coverage.localSteps(), "host step"),
+                        formatCount(coverage.hostStates(), "host state"),
+                        formatCount(coverage.localSteps(), "host step"),
                         (actionCount - neverTakenActions.size())
                                 + " of "
-                                + count(actionCount, "action")));
+                                + formatCount(actionCount, "action")));
         if (!neverTakenActions.isEmpty()) {
-            out.warn("these actions were never taken: " + Words.list(neverTakenActions));
+            out.addWarning(
+                    "these actions were never taken: " + TextFormat.joinWithAnd(neverTakenActions));
         }
         var undecidedClaims = Undecided.of(instance.model(), coverage.goals());
         if (!undecidedClaims.isEmpty()) {
-            out.warn("the simulation did not decide " + Words.list(undecidedClaims));
+            out.addWarning(
+                    "the simulation did not decide " + TextFormat.joinWithAnd(undecidedClaims));
         }
-        return out.build(List.of(verdict()));
+        return out.build(List.of(verdictSentence()));
     }
 
-    private static String describeWalkLengths(WalkReport.Lengths lengths) {
-        return lengths.shortest() == lengths.longest()
-                ? count(lengths.longest(), "state") + (lengths.walks() > 1 ? " each" : "")
+    private static String describeWalkLengths(WalkReport.Lengths walkLengths) {
+        return walkLengths.shortest() == walkLengths.longest()
+                ? formatCount(walkLengths.longest(), "state")
+                        + (walkLengths.walks() > 1 ? " each" : "")
                 : String.format(
                         Locale.ROOT,
                         "%d to %d states, %.1f on average",
-                        lengths.shortest(),
-                        lengths.longest(),
-                        lengths.mean());
+                        walkLengths.shortest(),
+                        walkLengths.longest(),
+                        walkLengths.mean());
     }
 
-    private Sentence verdict() {
-        var walkNumber = count(result.lengths().walks());
-        return switch (result.verdict()) {
+    private Sentence verdictSentence() {
+        var walkNumber = formatCount(walkReport.lengths().walks());
+        return switch (walkReport.verdict()) {
             case Verdict.Holds _,
                     Verdict.HoldsWithin _,
                     Verdict.Unreached _,
                     Verdict.NotLive _,
                     Verdict.BrokenLink _ ->
-                    noViolation();
+                    noViolationSentence();
             case Verdict.Violated(var _, var claimInstance, var trace, var _) ->
                     Sentence.bad(
                             "Violated: ",
                             "%s is false at the end of walk %s, after %s%s."
                                             .formatted(
-                                                    ModelWords.tuple(claimInstance, instance),
+                                                    ModelDescriptions.formatClaimInstance(
+                                                            claimInstance, instance),
                                                     walkNumber,
-                                                    Words.steps(trace),
+                                                    TextFormat.formatStepCount(trace),
                                                     Edge.beyond(
                                                             new StateClaims(instance)
                                                                     .leavingOut(trace.last())))
@@ -98,24 +102,26 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                     Sentence.bad(
                             "Deadlock: ",
                             "walk %s is stuck after %s, and the state is not declared Final."
-                                            .formatted(walkNumber, Words.steps(trace))
-                                    + new ModelBounds(instance).afterSearch());
+                                            .formatted(
+                                                    walkNumber, TextFormat.formatStepCount(trace))
+                                    + new SearchBounds(instance).describeWithoutConstraints());
             case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }
 
-    private Sentence noViolation() {
+    private Sentence noViolationSentence() {
         var model = instance.model();
-        var lengths = result.lengths();
-        boolean noSafetyClaims =
-                ModelWords.temporal(model).containsAll(ModelWords.invariants(model));
-        return Sentence.careful(
-                noSafetyClaims ? "No claim was checked " : "No violation ",
+        var walkLengths = walkReport.lengths();
+        boolean hasNoSafetyClaims =
+                ModelDescriptions.livenessNames(model)
+                        .containsAll(ModelDescriptions.safetyAndLivenessNames(model));
+        return Sentence.caution(
+                hasNoSafetyClaims ? "No claim was checked " : "No violation ",
                 "in %s of up to %s."
                                 .formatted(
-                                        count(lengths.walks(), "random walk"),
-                                        count(lengths.longest(), "state"))
+                                        formatCount(walkLengths.walks(), "random walk"),
+                                        formatCount(walkLengths.longest(), "state"))
                         + " This is not a proof: run a check to explore every state."
-                        + new ModelBounds(instance).sentences());
+                        + new SearchBounds(instance).describeAllBounds());
     }
 }

@@ -16,39 +16,40 @@ public sealed interface DocumentBlock {
 
     /// A paragraph or table cell, which may be wrapped.
     ///
-    /// @param depth the indentation level
-    record Text(Severity mood, int depth, String text) implements DocumentBlock {
+    /// @param indentLevel the indentation level
+    record Text(Severity severity, int indentLevel, String text) implements DocumentBlock {
 
         public static Text of(String text) {
             return of(Severity.NEUTRAL, text);
         }
 
-        public static Text of(Severity mood, String text) {
-            return new Text(mood, 1, text);
+        public static Text of(Severity severity, String text) {
+            return new Text(severity, 1, text);
         }
     }
 
     /// Short items on one line, such as statistics. Lines break only between items.
-    record Items(String label, List<String> items) implements DocumentBlock {}
+    record InlineItems(String label, List<String> items) implements DocumentBlock {}
 
     /// Source code, a value or a command, which the terminal prints without wrapping.
-    record Code(Severity mood, int depth, String text) implements DocumentBlock {}
+    record Code(Severity severity, int indentLevel, String text) implements DocumentBlock {}
 
     /// Rows of cells in aligned columns. The first row is the header.
     record Table(List<List<Text>> rows) implements DocumentBlock {}
 
     /// A trace that the terminal prints in full, and the window offers to open.
-    record Steps(String caption, Instance instance, TitledTrace trace) implements DocumentBlock {}
+    record FullTrace(String caption, Instance instance, TitledTrace trace)
+            implements DocumentBlock {}
 
     /// A paragraph about a trace that the terminal omits, and the window offers to open.
-    record TraceLink(int depth, String text, TitledTrace trace) implements DocumentBlock {}
+    record TraceLink(int indentLevel, String text, TitledTrace trace) implements DocumentBlock {}
 
     /// A timeline of client operations that are not linearizable.
-    record History(Why.NoOrder history) implements DocumentBlock {}
+    record HistoryTimeline(Why.NoOrder history) implements DocumentBlock {}
 
     /// An error in the model, with the sources needed to show its location.
-    record ModelError(Mistake mistake, Sources sources) implements DocumentBlock {}
+    record ModelError(Mistake error, Sources sources) implements DocumentBlock {}
 
     /// Vertical space between two sections.
-    record Gap() implements DocumentBlock {}
+    record VerticalGap() implements DocumentBlock {}
 }

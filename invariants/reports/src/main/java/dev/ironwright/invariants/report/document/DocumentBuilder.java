@@ -17,54 +17,54 @@ public final class DocumentBuilder {
         blocks.add(block);
     }
 
-    public void heading(String text) {
+    public void addHeading(String text) {
         add(new DocumentBlock.Heading(text));
     }
 
-    public void text(String text) {
+    public void addText(String text) {
         add(DocumentBlock.Text.of(text));
     }
 
-    public void text(Severity severity, int depth, String text) {
-        add(new DocumentBlock.Text(severity, depth, text));
+    public void addText(Severity severity, int indentLevel, String text) {
+        add(new DocumentBlock.Text(severity, indentLevel, text));
     }
 
     /// Adds a paragraph that is indented under the previous one.
-    public void detail(String text) {
-        text(Severity.NEUTRAL, 2, text);
+    public void addDetail(String text) {
+        addText(Severity.NEUTRAL, 2, text);
     }
 
     /// Adds a line of items, unless there are none.
-    public void items(String label, List<String> items) {
+    public void addItems(String label, List<String> items) {
         if (!items.isEmpty()) {
-            add(new DocumentBlock.Items(label, List.copyOf(items)));
+            add(new DocumentBlock.InlineItems(label, List.copyOf(items)));
         }
     }
 
-    public void code(String text) {
+    public void addCode(String text) {
         add(new DocumentBlock.Code(Severity.NEUTRAL, 2, text));
     }
 
-    public void table(List<String> header, List<List<DocumentBlock.Text>> rows) {
+    public void addTable(List<String> header, List<List<DocumentBlock.Text>> rows) {
         var headerRow = header.stream().map(DocumentBlock.Text::of).toList();
         add(new DocumentBlock.Table(Stream.concat(Stream.of(headerRow), rows.stream()).toList()));
     }
 
-    public void gap() {
-        add(new DocumentBlock.Gap());
+    public void addGap() {
+        add(new DocumentBlock.VerticalGap());
     }
 
     /// Adds a warning, given as a sentence without its full stop.
-    public void warn(String text) {
-        warnings.add(Sentence.careful("Warning: ", text + "."));
+    public void addWarning(String text) {
+        warnings.add(Sentence.caution("Warning: ", text + "."));
     }
 
-    public Document build(List<Sentence> conclusion) {
-        return new Document(blocks, warnings, conclusion);
+    public ReportDocument build(List<Sentence> conclusion) {
+        return new ReportDocument(blocks, warnings, conclusion);
     }
 
     /// Returns a part of a report, which has no conclusion of its own.
-    public Document build() {
+    public ReportDocument build() {
         return build(List.of());
     }
 }

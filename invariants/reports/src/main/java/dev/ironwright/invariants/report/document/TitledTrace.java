@@ -1,14 +1,14 @@
 package dev.ironwright.invariants.report.document;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.DisabledActions;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.DisabledActionSummary;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
 
@@ -17,34 +17,38 @@ import java.util.OptionalInt;
 
 /// A trace with a description of the result that it demonstrates.
 ///
-/// @param verdict the verdict as stored in trace files, such as `violated`
+/// @param verdictLabel the verdict as stored in trace files, such as `violated`
 /// @param title a phrase that follows the model's name, such as `violates Agreement`
 /// @param detail the violated claim with its arguments, or another explanation; may be empty
-/// @param beside the corresponding run of the specification, if a refinement is violated
-/// @param loop for a lasso, the index of the state to which the last step returns
+/// @param specificationRun the corresponding run of the specification, if a refinement is violated
+/// @param loopStartIndex for a lasso, the index of the state to which the last step returns
 public record TitledTrace(
         Trace trace,
-        String verdict,
+        String verdictLabel,
         String title,
         String detail,
-        Optional<AbstractRun> beside,
-        OptionalInt loop) {
+        Optional<AbstractRun> specificationRun,
+        OptionalInt loopStartIndex) {
 
-    public TitledTrace(Trace trace, String verdict, String title, String detail) {
-        this(trace, verdict, title, detail, Optional.empty(), OptionalInt.empty());
+    public TitledTrace(Trace trace, String verdictLabel, String title, String detail) {
+        this(trace, verdictLabel, title, detail, Optional.empty(), OptionalInt.empty());
     }
 
     /// Returns the counterexample of a verdict, if it has one.
     public static Optional<TitledTrace> of(Instance instance, Verdict verdict) {
-        var callFormatter = Calls.of(instance);
+        var callFormatter = CallFormatter.of(instance);
         return switch (verdict) {
-            case Verdict.Violated(var claim, var claimInstance, var trace, var specificationRun) ->
+            case Verdict.Violated(
+                            var claimName,
+                            var claimInstance,
+                            var trace,
+                            var specificationRun) ->
                     Optional.of(
                             new TitledTrace(
                                     trace,
                                     "violated",
-                                    "violates " + claim,
-                                    callFormatter.text(claimInstance),
+                                    "violates " + claimName,
+                                    callFormatter.formatCall(claimInstance),
                                     specificationRun,
                                     OptionalInt.empty()));
             case Verdict.Deadlock(var trace) ->
@@ -52,32 +56,35 @@ public record TitledTrace(
             case Verdict.Failed(var error, var trace) ->
                     trace.map(it ->
                             new TitledTrace(it, "error", "fails with an error", error.what()));
-            case Verdict.NotLive(var claim, var _, var lasso) -> Optional.of(of(claim, lasso));
-            case Verdict.BrokenLink(var claim, var claimInstance, var _, var _, var trace) ->
+            case Verdict.NotLive(var claimName, var _, var lasso) ->
+                    Optional.of(of(claimName, lasso));
+            case Verdict.BrokenLink(var claimName, var claimInstance, var _, var _, var trace) ->
                     Optional.of(
                             new TitledTrace(
                                     trace,
                                     "violated",
-                                    "violates " + claim,
-                                    callFormatter.text(claimInstance)));
+                                    "violates " + claimName,
+                                    callFormatter.formatCall(claimInstance)));
             case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Unreached _ -> Optional.empty();
         };
     }
 
     /// Returns the counterexample of a liveness claim.
-    public static TitledTrace of(String claim, Lasso lasso) {
-        int state = TraceTree.number(lasso.loop());
+    public static TitledTrace of(String claimName, Lasso lasso) {
+        int loopStateNumber = TraceTree.displayNumber(lasso.loop());
         var detail =
                 lasso.stutters()
-                        ? "stays in state %d forever".formatted(state)
+                        ? "stays in state %d forever".formatted(loopStateNumber)
                         : "reaches state %d, then repeats a loop of %s forever"
                                 .formatted(
-                                        state,
-                                        count(lasso.trace().length() - 1L - lasso.loop(), "step"));
+                                        loopStateNumber,
+                                        formatCount(
+                                                lasso.trace().length() - 1L - lasso.loop(),
+                                                "step"));
         return new TitledTrace(
                 lasso.trace(),
                 "liveness",
-                "violates " + claim,
+                "violates " + claimName,
                 detail,
                 Optional.empty(),
                 OptionalInt.of(lasso.loop()));
@@ -85,12 +92,18 @@ public record TitledTrace(
 
     /// Returns the trace that comes closest to an unreachable goal.
     public static TitledTrace of(Instance instance, GoalObstacle obstacle) {
-        var reasons = String.join("\n", DisabledActions.lines(instance, obstacle.disabled()));
+        var disabledReasons =
+                String.join(
+                        "\n",
+                        DisabledActionSummary.describeAsLines(instance, obstacle.blockedActions()));
         return new TitledTrace(
-                obstacle.trace(), "unreached", "does not reach " + obstacle.goal(), reasons);
+                obstacle.trace(),
+                "unreached",
+                "does not reach " + obstacle.goalName(),
+                disabledReasons);
     }
 
-    public static TitledTrace reaching(String goal, Trace trace) {
-        return new TitledTrace(trace, "reached", "reaches " + goal, "");
+    public static TitledTrace reachingGoal(String goalName, Trace trace) {
+        return new TitledTrace(trace, "reached", "reaches " + goalName, "");
     }
 }

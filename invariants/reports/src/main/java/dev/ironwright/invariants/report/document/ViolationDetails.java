@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.document;
 
-import static dev.ironwright.invariants.report.Words.count;
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import static java.util.stream.Collectors.joining;
 
@@ -10,13 +10,13 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Why;
-import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.model.Instance;
 
@@ -30,81 +30,93 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
     private static final int MAX_BRIEF_FAILURES = 5;
 
     /// Adds the first few failing tuples of each claim, unless the verdict already covers them.
-    void brief(Verdict.Violated violated) {
-        violated.beside().ifPresent(run -> addRefinementTable(run, violated.trace()));
-        var brokenClaims = new StateClaims(instance).broken(violated.trace());
+    void addBriefDetails(Verdict.Violated violation) {
+        violation
+                .beside()
+                .ifPresent(specificationRun ->
+                        addRefinementTable(specificationRun, violation.trace()));
+        var brokenClaims = new StateClaims(instance).broken(violation.trace());
         boolean needsNoDetails =
                 brokenClaims.size() == 1
                         && brokenClaims.getFirst().count() == 1
                         && brokenClaims.getFirst().tuples().getFirst().why() instanceof Why.Plainly;
         if (!needsNoDetails) {
-            brokenClaims.forEach(claim -> addBrokenClaim(claim, false));
+            brokenClaims.forEach(brokenClaim -> addBrokenClaim(brokenClaim, false));
         }
     }
 
     /// Adds every recorded tuple with its values, starting with those of the named claim.
-    public void full(Verdict.Violated violated, String firstClaimName) {
-        violated.beside()
-                .filter(_ -> violated.property().equals(firstClaimName))
-                .ifPresent(run -> addRefinementTable(run, violated.trace()));
+    public void addFullDetails(Verdict.Violated violation, String firstClaimName) {
+        violation
+                .beside()
+                .filter(_ -> violation.property().equals(firstClaimName))
+                .ifPresent(specificationRun ->
+                        addRefinementTable(specificationRun, violation.trace()));
         new StateClaims(instance)
-                .broken(violated.trace()).stream()
+                .broken(violation.trace()).stream()
                         .sorted(
-                                Comparator.comparing(
-                                        claim -> !claim.property().equals(firstClaimName)))
-                        .forEach(claim -> addBrokenClaim(claim, true));
+                                Comparator.comparing(brokenClaim ->
+                                        !brokenClaim.property().equals(firstClaimName)))
+                        .forEach(brokenClaim -> addBrokenClaim(brokenClaim, true));
     }
 
-    private void addBrokenClaim(BrokenClaim claim, boolean full) {
-        out.heading(
+    private void addBrokenClaim(BrokenClaim brokenClaim, boolean showsAllDetails) {
+        out.addHeading(
                 "%s is false for %s at the end of the trace"
-                        .formatted(claim.property(), count(claim.count(), "tuple")));
+                        .formatted(
+                                brokenClaim.property(), formatCount(brokenClaim.count(), "tuple")));
         var shownFailures =
-                full ? claim.tuples() : claim.tuples().stream().limit(MAX_BRIEF_FAILURES).toList();
+                showsAllDetails
+                        ? brokenClaim.tuples()
+                        : brokenClaim.tuples().stream().limit(MAX_BRIEF_FAILURES).toList();
         for (var failure : shownFailures) {
-            var values = Calls.of(instance).arguments(failure.tuple());
-            if (full && !values.isEmpty() && !(failure.why() instanceof Why.NoOrder)) {
-                out.code(String.join("\n", values));
+            var argumentTexts = CallFormatter.of(instance).formatArguments(failure.tuple());
+            if (showsAllDetails
+                    && !argumentTexts.isEmpty()
+                    && !(failure.why() instanceof Why.NoOrder)) {
+                out.addCode(String.join("\n", argumentTexts));
             } else {
-                out.text(ModelWords.tuple(failure.tuple(), instance));
+                out.addText(ModelDescriptions.formatClaimInstance(failure.tuple(), instance));
             }
             addExplanation(failure.why());
         }
-        if (claim.count() > shownFailures.size()) {
-            out.text("and " + count(claim.count() - shownFailures.size(), "more tuple"));
+        if (brokenClaim.count() > shownFailures.size()) {
+            out.addText(
+                    "and " + formatCount(brokenClaim.count() - shownFailures.size(), "more tuple"));
         }
     }
 
     private void addExplanation(Why explanation) {
         switch (explanation) {
             case Why.Plainly() -> {}
-            case Why.ByParts(var parts) -> parts.forEach(this::addConjunctResult);
+            case Why.ByParts(var conjunctResults) ->
+                    conjunctResults.forEach(this::addConjunctResult);
             case Why.WrongWitness(var chosenWitness, var validWitness) ->
-                    out.text(
+                    out.addText(
                             Severity.BAD,
                             2,
                             "Wrong witness: the claim chose %s, but %s is a valid witness."
                                     .formatted(
                                             chosenWitness.map(ValueText::of).orElse("none"),
                                             ValueText.of(validWitness)));
-            case Why.NoWitness(var chosenWitness, var candidates) ->
-                    out.text(
+            case Why.NoWitness(var chosenWitness, var candidateCount) ->
+                    out.addText(
                             Severity.BAD,
                             2,
                             "No witness: the claim chose %s, and a search of %s found no valid witness."
                                     .formatted(
                                             chosenWitness.map(ValueText::of).orElse("none"),
-                                            count(candidates, "candidate")));
+                                            formatCount(candidateCount, "candidate")));
             case Why.NoOrder history -> addHistory(history);
         }
     }
 
-    private void addConjunctResult(Why.PartVerdict part) {
-        switch (part.answer()) {
-            case FALSE -> out.text(Severity.BAD, 2, "false: " + part.name());
-            case TRUE -> out.text(Severity.GOOD, 2, "true: " + part.name());
-            case SAYS_NOTHING -> out.detail("vacuously true: " + part.name());
-            case NOT_ASKED -> out.detail("not evaluated: " + part.name());
+    private void addConjunctResult(Why.PartVerdict conjunctResult) {
+        switch (conjunctResult.answer()) {
+            case FALSE -> out.addText(Severity.BAD, 2, "false: " + conjunctResult.name());
+            case TRUE -> out.addText(Severity.GOOD, 2, "true: " + conjunctResult.name());
+            case SAYS_NOTHING -> out.addDetail("vacuously true: " + conjunctResult.name());
+            case NOT_ASKED -> out.addDetail("not evaluated: " + conjunctResult.name());
         }
     }
 
@@ -112,68 +124,71 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
         var failingResponse = history.stuck();
         var possibleResults =
                 history.possible().stream().map(ValueText::of).collect(joining(" or "));
-        out.add(new DocumentBlock.History(history));
-        out.text(
+        out.add(new DocumentBlock.HistoryTimeline(history));
+        out.addText(
                 Severity.BAD,
                 2,
                 "No sequential order explains this history: client%d's %s returned %s, but %s."
                         .formatted(
                                 failingResponse.client(),
-                                ValueText.call(failingResponse.call()),
+                                ValueText.formatAsCall(failingResponse.call()),
                                 ValueText.of(failingResponse.result()),
                                 possibleResults.isEmpty()
                                         ? "no result is valid"
                                         : "could only return " + possibleResults));
-        var order =
+        var validOrderText =
                 history.order().stream()
                         .map(it ->
-                                "client%d's %s".formatted(it.client(), ValueText.call(it.call())))
+                                "client%d's %s"
+                                        .formatted(it.client(), ValueText.formatAsCall(it.call())))
                         .collect(joining(", then "));
-        out.detail(
-                order.isEmpty()
+        out.addDetail(
+                validOrderText.isEmpty()
                         ? "No operation precedes it."
-                        : "A valid order of the earlier operations: " + order + ".");
-        out.detail("The state at that point is " + ValueText.of(history.state()) + ".");
+                        : "A valid order of the earlier operations: " + validOrderText + ".");
+        out.addDetail("The state at that point is " + ValueText.of(history.state()) + ".");
     }
 
-    private void addRefinementTable(AbstractRun run, Trace trace) {
-        var states = run.states();
-        var rows = new ArrayList<List<DocumentBlock.Text>>();
-        for (int i = 0; i < states.size(); i++) {
-            var step =
+    private void addRefinementTable(AbstractRun specificationRun, Trace trace) {
+        var abstractStates = specificationRun.states();
+        var tableRows = new ArrayList<List<DocumentBlock.Text>>();
+        for (int i = 0; i < abstractStates.size(); i++) {
+            var protocolStepText =
                     i == 0
                             ? "start"
                             : TraceEvent.of(trace.transitions().get(i - 1).step(), instance)
-                                    .words();
+                                    .describe();
             var specificationStep =
                     i == 0
                             ? "start"
-                            : i <= run.steps().size()
-                                    ? describeActions(run.steps().get(i - 1))
+                            : i <= specificationRun.steps().size()
+                                    ? describeActions(specificationRun.steps().get(i - 1))
                                     : "";
-            boolean unchanged = i > 0 && states.get(i).equals(states.get(i - 1));
-            rows.add(
+            boolean isStateUnchanged =
+                    i > 0 && abstractStates.get(i).equals(abstractStates.get(i - 1));
+            tableRows.add(
                     List.of(
-                            DocumentBlock.Text.of(String.valueOf(TraceTree.number(i))),
-                            DocumentBlock.Text.of(step),
-                            i == states.size() - 1
+                            DocumentBlock.Text.of(String.valueOf(TraceTree.displayNumber(i))),
+                            DocumentBlock.Text.of(protocolStepText),
+                            i == abstractStates.size() - 1
                                     ? DocumentBlock.Text.of(Severity.BAD, "not allowed")
                                     : DocumentBlock.Text.of(specificationStep),
-                            DocumentBlock.Text.of(unchanged ? "" : describeState(states.get(i)))));
+                            DocumentBlock.Text.of(
+                                    isStateUnchanged ? "" : describeState(abstractStates.get(i)))));
         }
-        out.heading("The trace mapped to the specification");
-        out.table(List.of("", "protocol", "specification", "abstract state"), rows);
-        out.heading(
-                run.beginsWrong()
+        out.addHeading("The trace mapped to the specification");
+        out.addTable(List.of("", "protocol", "specification", "abstract state"), tableRows);
+        out.addHeading(
+                specificationRun.beginsWrong()
                         ? "Closest initial states of the specification"
                         : "Steps that the specification allows instead, closest first");
-        for (var allowedStep : run.nearest()) {
-            var name =
-                    run.beginsWrong()
+        for (var allowedStep : specificationRun.nearest()) {
+            var stepLabel =
+                    specificationRun.beginsWrong()
                             ? describeState(allowedStep.after())
                             : describeActions(allowedStep.actions());
-            out.text(
-                    name
+            out.addText(
+                    stepLabel
                             + ": "
                             + allowedStep.differences().stream()
                                     .map(it ->
@@ -191,10 +206,10 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
     private static String describeActions(List<Action<?>> actions) {
         return actions.isEmpty()
                 ? "stutter"
-                : actions.stream().map(ValueText::call).collect(joining(", then "));
+                : actions.stream().map(ValueText::formatAsCall).collect(joining(", then "));
     }
 
     private static String describeState(Object state) {
-        return ValueText.loosely(Trees.of(state));
+        return ValueText.formatFieldsOnly(ValueTrees.of(state));
     }
 }

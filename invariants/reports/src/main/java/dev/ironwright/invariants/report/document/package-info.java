@@ -1,5 +1,5 @@
-/// Reports that are independent of their display. A [Document] consists of [DocumentBlock]s, which
-/// the terminal prints and the window turns into controls.
+/// Reports that are independent of their display. A [ReportDocument] consists of
+/// [DocumentBlock]s, which the terminal prints and the window turns into controls.
 @NullMarked
 package dev.ironwright.invariants.report.document;
 

@@ -8,67 +8,74 @@ import java.util.regex.Pattern;
 /// words.
 public final class LineWrapper {
 
-    public static final int WIDTH = 100;
+    public static final int MAX_LINE_WIDTH = 100;
 
-    private static final Pattern COLOUR_CODE = Pattern.compile("\033\\[[0-9;]*m");
+    private static final Pattern COLOUR_CODE_PATTERN = Pattern.compile("\033\\[[0-9;]*m");
 
     private LineWrapper() {}
 
     /// An unbreakable piece of text, with the separator that precedes it within a line.
-    private record Piece(String joiner, String text) {}
+    private record UnbreakableText(String precedingSeparator, String text) {}
 
     /// Joins the parts after `prefix`, aligning continuation lines with the first part.
-    public static List<String> fold(String prefix, String separator, List<String> parts) {
-        return fold(prefix, " ".repeat(visible(prefix)), separator, parts);
+    public static List<String> wrap(String prefix, String separator, List<String> textItems) {
+        return wrap(prefix, " ".repeat(visibleLength(prefix)), separator, textItems);
     }
 
     /// A sentence or paragraph; later lines are indented.
-    public static List<String> fold(String text, String indent) {
-        return fold("", indent, "", List.of(text));
+    public static List<String> wrap(String text, String indent) {
+        return wrap("", indent, "", List.of(text));
     }
 
-    private static List<String> fold(
-            String prefix, String indent, String separator, List<String> parts) {
+    private static List<String> wrap(
+            String prefix, String indent, String separator, List<String> textItems) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder(prefix);
-        var hasContent = false;
-        for (var piece : pieces(separator, parts, WIDTH - indent.length())) {
-            var overflows = visible(line) + piece.joiner().length() + visible(piece.text()) > WIDTH;
-            if (hasContent && overflows) {
-                lines.add((line + piece.joiner()).stripTrailing());
-                line = new StringBuilder(indent).append(piece.text());
+        var lineHasContent = false;
+        for (var segment :
+                splitIntoSegments(separator, textItems, MAX_LINE_WIDTH - indent.length())) {
+            var overflowsLine =
+                    visibleLength(line)
+                                    + segment.precedingSeparator().length()
+                                    + visibleLength(segment.text())
+                            > MAX_LINE_WIDTH;
+            if (lineHasContent && overflowsLine) {
+                lines.add((line + segment.precedingSeparator()).stripTrailing());
+                line = new StringBuilder(indent).append(segment.text());
             } else {
-                line.append(hasContent ? piece.joiner() : "").append(piece.text());
+                line.append(lineHasContent ? segment.precedingSeparator() : "")
+                        .append(segment.text());
             }
-            hasContent = true;
+            lineHasContent = true;
         }
         lines.add(line.toString().stripTrailing());
         return lines;
     }
 
-    private static List<Piece> pieces(String separator, List<String> parts, int maxWidth) {
-        var pieces = new ArrayList<Piece>();
-        for (var part : parts) {
-            if (visible(part) <= maxWidth) {
-                pieces.add(new Piece(separator, part));
+    private static List<UnbreakableText> splitIntoSegments(
+            String separator, List<String> textItems, int maxWidth) {
+        var segments = new ArrayList<UnbreakableText>();
+        for (var textItem : textItems) {
+            if (visibleLength(textItem) <= maxWidth) {
+                segments.add(new UnbreakableText(separator, textItem));
             } else {
-                var joiner = separator;
-                for (var word : part.split(" ", -1)) {
-                    pieces.add(new Piece(joiner, word));
-                    joiner = " ";
+                var precedingSeparator = separator;
+                for (var word : textItem.split(" ", -1)) {
+                    segments.add(new UnbreakableText(precedingSeparator, word));
+                    precedingSeparator = " ";
                 }
             }
         }
-        return pieces;
+        return segments;
     }
 
     /// Returns the length of the text without its colour codes.
-    public static int visible(CharSequence text) {
-        return COLOUR_CODE.matcher(text).replaceAll("").length();
+    public static int visibleLength(CharSequence text) {
+        return COLOUR_CODE_PATTERN.matcher(text).replaceAll("").length();
     }
 
     /// Pads the text with trailing spaces.
-    public static String padded(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - visible(text)));
+    public static String padRight(String text, int width) {
+        return text + " ".repeat(Math.max(0, width - visibleLength(text)));
     }
 }

@@ -1,12 +1,12 @@
 package dev.ironwright.invariants.report.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.padded;
+import static dev.ironwright.invariants.report.text.LineWrapper.padRight;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.invariants.Why.NoOrder;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.history.History.Event;
 import dev.ironwright.protocols.history.Sequential;
 
@@ -20,57 +20,68 @@ final class TimelineText {
 
     /// The span of one operation on a client's timeline.
     ///
-    /// @param end the last column; beyond all events if the operation is still pending
-    private record Bar(int begin, int end, String label, boolean returned) {}
+    /// @param endColumn the last column; beyond all events if the operation is still pending
+    private record OperationBar(
+            int startColumn, int endColumn, String label, boolean hasReturned) {}
 
-    static List<String> lines(NoOrder history) {
+    static List<String> drawTimelines(NoOrder history) {
         var lines = new ArrayList<String>();
-        var columns = columns(history.events());
-        for (int client = 0; client < history.clients(); client++) {
+        var eventColumns = assignColumns(history.events());
+        for (int clientIndex = 0; clientIndex < history.clients(); clientIndex++) {
             lines.add(
                     "    "
-                            + padded("client" + client, 10)
-                            + drawBars(bars(history, client, columns)));
+                            + padRight("client" + clientIndex, 10)
+                            + drawBars(operationBars(history, clientIndex, eventColumns)));
         }
         return lines;
     }
 
     /// Assigns a column to each event, leaving room for the label of every operation.
-    private static List<Integer> columns(List<Event> events) {
-        var columns = new ArrayList<Integer>();
+    private static List<Integer> assignColumns(List<Event> events) {
+        var eventColumns = new ArrayList<Integer>();
         for (int i = 0; i < events.size(); i++) {
-            int column = i == 0 ? 0 : columns.getLast() + 2;
-            if (events.get(i) instanceof Event.Returned returned) {
-                int begin = columns.get(invocationIndex(events, i));
-                column = Math.max(column, begin + label(returned).length() + 5);
+            int column = i == 0 ? 0 : eventColumns.getLast() + 2;
+            if (events.get(i) instanceof Event.Returned returnEvent) {
+                int startColumn = eventColumns.get(invocationIndex(events, i));
+                column = Math.max(column, startColumn + operationLabel(returnEvent).length() + 5);
             }
-            columns.add(column);
+            eventColumns.add(column);
         }
-        return columns;
+        return eventColumns;
     }
 
-    private static int invocationIndex(List<Event> events, int index) {
-        int begin = index - 1;
-        while (events.get(begin).client() != events.get(index).client()) {
-            begin--;
+    private static int invocationIndex(List<Event> events, int returnIndex) {
+        int earlierIndex = returnIndex - 1;
+        while (events.get(earlierIndex).client() != events.get(returnIndex).client()) {
+            earlierIndex--;
         }
-        return begin;
+        return earlierIndex;
     }
 
-    private static List<Bar> bars(NoOrder history, int client, List<Integer> columns) {
-        var bars = new ArrayList<Bar>();
+    private static List<OperationBar> operationBars(
+            NoOrder history, int clientIndex, List<Integer> eventColumns) {
+        var bars = new ArrayList<OperationBar>();
         var events = history.events();
         for (int i = 0; i < events.size(); i++) {
-            if (events.get(i).client() == client) {
+            if (events.get(i).client() == clientIndex) {
                 switch (events.get(i)) {
-                    case Event.Invoked invoked -> {
-                        var label = call(invoked.call());
-                        int end = Math.max(columns.getLast(), columns.get(i) + label.length()) + 5;
-                        bars.add(new Bar(columns.get(i), end, label, false));
+                    case Event.Invoked invokeEvent -> {
+                        var label = formatCall(invokeEvent.call());
+                        int endColumn =
+                                Math.max(
+                                                eventColumns.getLast(),
+                                                eventColumns.get(i) + label.length())
+                                        + 5;
+                        bars.add(new OperationBar(eventColumns.get(i), endColumn, label, false));
                     }
-                    case Event.Returned returned -> {
-                        var pending = bars.removeLast();
-                        bars.add(new Bar(pending.begin, columns.get(i), label(returned), true));
+                    case Event.Returned returnEvent -> {
+                        var pendingBar = bars.removeLast();
+                        bars.add(
+                                new OperationBar(
+                                        pendingBar.startColumn,
+                                        eventColumns.get(i),
+                                        operationLabel(returnEvent),
+                                        true));
                     }
                 }
             }
@@ -78,31 +89,31 @@ final class TimelineText {
         return bars;
     }
 
-    private static String drawBars(List<Bar> bars) {
+    private static String drawBars(List<OperationBar> bars) {
         var line = new StringBuilder();
         for (var bar : bars) {
-            line.append(" ".repeat(Math.max(0, bar.begin - line.length())));
+            line.append(" ".repeat(Math.max(0, bar.startColumn - line.length())));
             line.append("├─ ").append(bar.label).append(' ');
-            line.append("─".repeat(Math.max(0, bar.end - line.length() - 1)));
-            line.append(bar.returned ? "┤" : "┄");
+            line.append("─".repeat(Math.max(0, bar.endColumn - line.length() - 1)));
+            line.append(bar.hasReturned ? "┤" : "┄");
         }
         return line.toString();
     }
 
-    private static String label(Event.Returned returned) {
-        return returned.result() == Sequential.Done.DONE
-                ? call(returned.call())
-                : call(returned.call()) + " → " + valueText(returned.result());
+    private static String operationLabel(Event.Returned returnEvent) {
+        return returnEvent.result() == Sequential.Done.DONE
+                ? formatCall(returnEvent.call())
+                : formatCall(returnEvent.call()) + " → " + valueText(returnEvent.result());
     }
 
     /// Formats an operation, such as `Write(A)`.
-    private static String call(Object call) {
-        if (!(call instanceof Record record)) {
-            return valueText(call);
+    private static String formatCall(Object operation) {
+        if (!(operation instanceof Record record)) {
+            return valueText(operation);
         }
-        return Trees.fields(record).fields().values().stream()
-                .map(ValueText::shown)
-                .collect(joining(", ", call.getClass().getSimpleName() + "(", ")"));
+        return ValueTrees.fieldsOf(record).fields().values().stream()
+                .map(ValueText::format)
+                .collect(joining(", ", operation.getClass().getSimpleName() + "(", ")"));
     }
 
     private static String valueText(Object value) {

@@ -1,18 +1,18 @@
 package dev.ironwright.invariants.report.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
-import static dev.ironwright.invariants.report.text.LineWrapper.padded;
+import static dev.ironwright.invariants.report.text.LineWrapper.padRight;
+import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import com.google.common.collect.LinkedHashMultimap;
 
-import dev.ironwright.invariants.report.Envelope;
 import dev.ironwright.invariants.report.HostNames;
-import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.PacketEnvelope;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTree;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,157 +32,192 @@ public final class TraceText {
         this.style = style;
     }
 
-    public List<String> lines(TraceTree trace) {
-        return lines(trace, _ -> List.of());
+    public List<String> formatLines(TraceTree trace) {
+        return formatLines(trace, _ -> List.of());
     }
 
     /// Returns the lines of a trace, and marks the loop if it is a lasso.
-    public List<String> lines(TraceTree trace, OptionalInt loop) {
-        if (loop.isEmpty()) {
-            return lines(trace);
+    public List<String> formatLines(TraceTree trace, OptionalInt loopStartIndex) {
+        if (loopStartIndex.isEmpty()) {
+            return formatLines(trace);
         }
-        int start = loop.getAsInt();
-        int last = trace.length() - 1;
+        int loopStart = loopStartIndex.getAsInt();
+        int lastStateIndex = trace.stateCount() - 1;
         var loopStartNote =
-                start == last ? "the behaviour stays here forever" : "the loop begins here";
+                loopStart == lastStateIndex
+                        ? "the behaviour stays here forever"
+                        : "the loop begins here";
         var loopEndNote =
-                "back to state %d: the loop repeats forever".formatted(TraceTree.number(start));
-        return lines(
+                "back to state %d: the loop repeats forever"
+                        .formatted(TraceTree.displayNumber(loopStart));
+        return formatLines(
                 trace,
                 i ->
-                        i == start || i == last
+                        i == loopStart || i == lastStateIndex
                                 ? List.of(
                                         INDENT
-                                                + style.strong(
-                                                        i == start ? loopStartNote : loopEndNote))
+                                                + style.bold(
+                                                        i == loopStart
+                                                                ? loopStartNote
+                                                                : loopEndNote))
                                 : List.of());
     }
 
     /// Returns the lines of a trace with annotations.
     ///
     /// @param annotations supplies the lines to print after the state with a given index
-    public List<String> lines(TraceTree trace, IntFunction<List<String>> annotations) {
+    public List<String> formatLines(TraceTree trace, IntFunction<List<String>> annotations) {
         var lines = new ArrayList<String>();
-        lines.add(number(TraceTree.number(0)) + style.strong("start"));
-        lines.addAll(fullState(trace.initial()));
+        lines.add(formatStateNumber(TraceTree.displayNumber(0)) + style.bold("start"));
+        lines.addAll(formatFullState(trace.initialState()));
         lines.addAll(annotations.apply(0));
-        for (var i = 0; i < trace.later().size(); i++) {
-            var step = trace.later().get(i);
-            lines.addAll(step(TraceTree.number(i + 1), step.event()));
-            lines.addAll(changes(StateDifference.between(trace.before(i), step.after())));
+        for (var i = 0; i < trace.steps().size(); i++) {
+            var step = trace.steps().get(i);
+            lines.addAll(formatStep(TraceTree.displayNumber(i + 1), step.event()));
+            lines.addAll(
+                    formatChanges(
+                            StateDifference.between(trace.stateBeforeStep(i), step.stateAfter())));
             lines.addAll(annotations.apply(i + 1));
         }
         return lines;
     }
 
-    private String number(int number) {
-        return style.faint("%4d".formatted(number)) + "  ";
+    private String formatStateNumber(int stateNumber) {
+        return style.dim("%4d".formatted(stateNumber)) + "  ";
     }
 
     /// The line of a step, which leads to the state with this number.
-    public List<String> step(int number, TraceEvent event) {
+    public List<String> formatStep(int stateNumber, TraceEvent event) {
         return switch (event) {
-            case TraceEvent.Taken(var host, var action, var parameters, var received, var sent) -> {
-                var parts = new ArrayList<String>();
-                host.ifPresent(name -> parts.add(style.host(name)));
-                parts.add(style.strong(ValueText.call(action, parameters)));
-                received.flatMap(Envelope::of)
-                        .ifPresent(packet -> parts.add(describeReceived(packet)));
-                for (var packetGroup : Envelope.letters(sent)) {
-                    parts.add(style.faint("sent ") + packetGroup.sent());
+            case TraceEvent.ActionStep(
+                            var host,
+                            var actionName,
+                            var parameters,
+                            var receivedPacket,
+                            var sentPackets) -> {
+                var lineSegments = new ArrayList<String>();
+                host.ifPresent(name -> lineSegments.add(style.styleHostName(name)));
+                lineSegments.add(style.bold(ValueText.formatAsCall(actionName, parameters)));
+                receivedPacket
+                        .flatMap(PacketEnvelope::of)
+                        .ifPresent(packet -> lineSegments.add(describeReceived(packet)));
+                for (var packetGroup : PacketEnvelope.groupBySourceAndMessage(sentPackets)) {
+                    lineSegments.add(style.dim("sent ") + packetGroup.describeWithoutSource());
                 }
-                yield fold(number(number), "  ", parts);
+                yield wrap(formatStateNumber(stateNumber), "  ", lineSegments);
             }
-            case TraceEvent.Dropped _, TraceEvent.Happened _, TraceEvent.Untold _ ->
-                    fold(number(number), "", List.of(style.strong(event.words())));
+            case TraceEvent.PacketDrop _,
+                    TraceEvent.EnvironmentEvent _,
+                    TraceEvent.UnrecordedStep _ ->
+                    wrap(formatStateNumber(stateNumber), "", List.of(style.bold(event.describe())));
         };
     }
 
-    private String describeReceived(Envelope packet) {
-        return style.faint("received ")
-                + ValueText.shown(packet.message())
-                + style.faint(" from ")
+    private String describeReceived(PacketEnvelope packet) {
+        return style.dim("received ")
+                + ValueText.format(packet.message())
+                + style.dim(" from ")
                 + packet.source();
     }
 
     /// Lists a complete state. Hosts with equal states share a line.
-    private List<String> fullState(Snapshot snapshot) {
-        var parts = new LinkedHashMap<String, String>();
-        var hosts = LinkedHashMultimap.<Tree, String>create();
-        snapshot.hosts().forEach((name, state) -> hosts.put(state, name));
-        hosts.asMap()
+    private List<String> formatFullState(StateSnapshot snapshot) {
+        var valueTextsByLabel = new LinkedHashMap<String, String>();
+        var hostNamesByState = LinkedHashMultimap.<ValueTree, String>create();
+        snapshot.statesByHost().forEach((name, state) -> hostNamesByState.put(state, name));
+        hostNamesByState
+                .asMap()
                 .forEach((state, hostNames) ->
-                        parts.put(HostNames.brief(hostNames), ValueText.loosely(state)));
-        var packetGroups = Envelope.letters(snapshot.packets());
+                        valueTextsByLabel.put(
+                                HostNames.abbreviate(hostNames),
+                                ValueText.formatFieldsOnly(state)));
+        var packetGroups = PacketEnvelope.groupBySourceAndMessage(snapshot.packetsInFlight());
         if (!packetGroups.isEmpty()) {
-            parts.put(
+            valueTextsByLabel.put(
                     "network",
                     String.join(", ", packetGroups.stream().map(String::valueOf).toList()));
         }
-        snapshot.shared().ifPresent(shared -> parts.put("shared", ValueText.loosely(shared)));
-        snapshot.ghost().ifPresent(ghost -> parts.put("ghost", ValueText.loosely(ghost)));
-        snapshot.environment().ifPresent(it -> parts.put("environment", ValueText.loosely(it)));
-        var width = parts.keySet().stream().mapToInt(String::length).max().orElse(0);
+        snapshot.sharedVariables()
+                .ifPresent(sharedVariables ->
+                        valueTextsByLabel.put(
+                                "shared", ValueText.formatFieldsOnly(sharedVariables)));
+        snapshot.ghostVariables()
+                .ifPresent(ghostVariables ->
+                        valueTextsByLabel.put("ghost", ValueText.formatFieldsOnly(ghostVariables)));
+        snapshot.environment()
+                .ifPresent(
+                        it -> valueTextsByLabel.put("environment", ValueText.formatFieldsOnly(it)));
+        var labelWidth =
+                valueTextsByLabel.keySet().stream().mapToInt(String::length).max().orElse(0);
         var lines = new ArrayList<String>();
-        parts.forEach((name, value) -> {
-            var prefix = INDENT + padded(style.host(name), Math.min(width, 40)) + "  ";
-            lines.addAll(fold(prefix, "", List.of(value)));
+        valueTextsByLabel.forEach((name, valueText) -> {
+            var prefix =
+                    INDENT + padRight(style.styleHostName(name), Math.min(labelWidth, 40)) + "  ";
+            lines.addAll(wrap(prefix, "", List.of(valueText)));
         });
         return lines;
     }
 
-    public List<String> changes(List<StateDifference> changes) {
+    public List<String> formatChanges(List<StateDifference> changes) {
         if (changes.isEmpty()) {
-            return List.of(INDENT + style.faint("nothing changes"));
+            return List.of(INDENT + style.dim("nothing changes"));
         }
         var lines = new ArrayList<String>();
-        changes.stream().filter(each -> !isNetworkChange(each)).forEach(c -> lines.addAll(line(c)));
-        var removed = new ArrayList<Tree>();
-        var added = new ArrayList<Tree>();
+        changes.stream()
+                .filter(difference -> !isNetworkChange(difference))
+                .forEach(hostChange -> lines.addAll(formatChange(hostChange)));
+        var removedPackets = new ArrayList<ValueTree>();
+        var addedPackets = new ArrayList<ValueTree>();
         for (var change : changes) {
             switch (change) {
                 case StateDifference.Added(var _, var packet) when isNetworkChange(change) ->
-                        added.add(packet);
+                        addedPackets.add(packet);
                 case StateDifference.Removed(var _, var packet) when isNetworkChange(change) ->
-                        removed.add(packet);
+                        removedPackets.add(packet);
                 case StateDifference.Added _,
                         StateDifference.Removed _,
                         StateDifference.Replaced _ -> {}
             }
         }
-        Envelope.letters(removed).forEach(l -> lines.addAll(network(style.gone("- " + l))));
-        Envelope.letters(added).forEach(l -> lines.addAll(network(style.fresh("+ " + l))));
+        PacketEnvelope.groupBySourceAndMessage(removedPackets)
+                .forEach(packetGroup ->
+                        lines.addAll(formatNetworkChange(style.styleRemoved("- " + packetGroup))));
+        PacketEnvelope.groupBySourceAndMessage(addedPackets)
+                .forEach(packetGroup ->
+                        lines.addAll(formatNetworkChange(style.styleAdded("+ " + packetGroup))));
         return lines;
     }
 
     private static boolean isNetworkChange(StateDifference change) {
-        return change.path().equals("network");
+        return change.valuePath().equals("network");
     }
 
-    private List<String> network(String text) {
-        return fold(INDENT + style.host("network") + ": ", "", List.of(text));
+    private List<String> formatNetworkChange(String text) {
+        return wrap(INDENT + style.styleHostName("network") + ": ", "", List.of(text));
     }
 
-    private List<String> line(StateDifference change) {
-        var prefix = INDENT + style.host(change.path()) + ": ";
+    private List<String> formatChange(StateDifference change) {
+        var prefix = INDENT + style.styleHostName(change.valuePath()) + ": ";
         return switch (change) {
-            case StateDifference.Replaced(var _, var before, var after) ->
-                    fold(
+            case StateDifference.Replaced(var _, var oldValue, var newValue) ->
+                    wrap(
                             prefix,
                             " ",
-                            List.of(style.gone(valueText(before)), "→ " + styleAsAdded(after)));
+                            List.of(
+                                    style.styleRemoved(valueText(oldValue)),
+                                    "→ " + styleAsAdded(newValue)));
             case StateDifference.Added(var _, var element) ->
-                    fold(prefix, "", List.of(style.fresh("+ " + valueText(element))));
+                    wrap(prefix, "", List.of(style.styleAdded("+ " + valueText(element))));
             case StateDifference.Removed(var _, var element) ->
-                    fold(prefix, "", List.of(style.gone("- " + valueText(element))));
+                    wrap(prefix, "", List.of(style.styleRemoved("- " + valueText(element))));
         };
     }
 
-    private String styleAsAdded(Tree tree) {
-        return style.fresh(valueText(tree));
+    private String styleAsAdded(ValueTree tree) {
+        return style.styleAdded(valueText(tree));
     }
 
-    private static String valueText(Tree tree) {
-        return ValueText.shown(tree);
+    private static String valueText(ValueTree tree) {
+        return ValueText.format(tree);
     }
 }

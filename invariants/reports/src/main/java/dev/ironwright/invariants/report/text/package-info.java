@@ -1,7 +1,7 @@
 /// Renders reports as plain or coloured text.
 ///
-/// [DocumentText] renders a whole report, [TraceText] formats a trace, and [LineWrapper] wraps
-/// long lines.
+/// [DocumentTextRenderer] renders a whole report, [TraceText] formats a trace, and [LineWrapper]
+/// wraps long lines.
 @NullMarked
 package dev.ironwright.invariants.report.text;
 

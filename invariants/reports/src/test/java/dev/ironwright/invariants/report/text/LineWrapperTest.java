@@ -13,7 +13,7 @@ class LineWrapperTest {
     @Test
     void shortTextStaysOnOneLine() {
         assertEquals(
-                List.of("head: a, b, c"), LineWrapper.fold("head: ", ", ", List.of("a", "b", "c")));
+                List.of("head: a, b, c"), LineWrapper.wrap("head: ", ", ", List.of("a", "b", "c")));
     }
 
     @Test
@@ -21,27 +21,27 @@ class LineWrapperTest {
         var part = "x".repeat(40);
         assertEquals(
                 List.of("head: " + part + ", " + part + ",", "      " + part),
-                LineWrapper.fold("head: ", ", ", List.of(part, part, part)));
+                LineWrapper.wrap("head: ", ", ", List.of(part, part, part)));
     }
 
     @Test
     void itemLongerThanOneLineIsWrappedBetweenWords() {
         var words = String.join(" ", Collections.nCopies(60, "word"));
-        var lines = LineWrapper.fold("  - ", "", List.of(words));
+        var lines = LineWrapper.wrap("  - ", "", List.of(words));
         assertTrue(lines.size() > 2);
-        assertTrue(lines.stream().allMatch(line -> line.length() <= LineWrapper.WIDTH));
+        assertTrue(lines.stream().allMatch(line -> line.length() <= LineWrapper.MAX_LINE_WIDTH));
         assertEquals(words, String.join(" ", lines).replaceAll("\\s+", " ").substring(3));
     }
 
     @Test
     void overlongWordIsNotSplit() {
         var word = "y".repeat(150);
-        assertEquals(List.of("a", "  " + word), LineWrapper.fold("a " + word, "  "));
+        assertEquals(List.of("a", "  " + word), LineWrapper.wrap("a " + word, "  "));
     }
 
     @Test
     void colourCodesDoNotCountTowardsWidth() {
-        assertEquals(4, LineWrapper.visible(AnsiStyle.ANSI.good("text")));
-        assertEquals("text  ", LineWrapper.padded("text", 6));
+        assertEquals(4, LineWrapper.visibleLength(AnsiStyle.ANSI.styleSuccess("text")));
+        assertEquals("text  ", LineWrapper.padRight("text", 6));
     }
 }

@@ -15,29 +15,31 @@ sealed interface ActionResult {
     }
 
     /// The alternative transitions of an enabled action.
-    record Moves(List<Move> moves) implements ActionResult {
+    record Transitions(List<Transition> transitions) implements ActionResult {
 
         @Override
         public String toString() {
-            return moves.stream().map(Move::toString).collect(Collectors.joining(" or "));
+            return transitions.stream()
+                    .map(Transition::toString)
+                    .collect(Collectors.joining(" or "));
         }
     }
 
     /// An exception thrown by the generated method.
-    record Threw(String exception) implements ActionResult {
+    record Threw(String exceptionText) implements ActionResult {
 
         @Override
         public String toString() {
-            return "throws " + exception;
+            return "throws " + exceptionText;
         }
     }
 
     /// One transition: the component values of the next state, and the packets sent.
-    record Move(List<?> state, List<?> sent) {
+    record Transition(List<?> nextStateValues, List<?> sentPackets) {
 
         @Override
         public String toString() {
-            return "goes to " + state + " and sends " + sent;
+            return "goes to " + nextStateValues + " and sends " + sentPackets;
         }
     }
 }

@@ -13,44 +13,45 @@ final class ChoiceEnumerator {
     private final List<Integer> chosenIndexes = new ArrayList<>();
 
     private final List<Integer> optionCounts = new ArrayList<>();
-    private int position;
+    private int choicePointIndex;
 
     private ChoiceEnumerator() {}
 
     /// Returns the result of one run for each combination of choices.
     ///
-    /// @param choice the generated `Choice` interface, or empty if the project has none
-    static <T> List<T> runAll(Optional<Class<?>> choice, Function<Object, T> run) {
-        if (choice.isEmpty()) {
-            return List.of(run.apply(List.of()));
+    /// @param choiceInterface the generated `Choice` interface, or empty if the project has none
+    static <T> List<T> runAllCombinations(
+            Optional<Class<?>> choiceInterface, Function<Object, T> runWithChoices) {
+        if (choiceInterface.isEmpty()) {
+            return List.of(runWithChoices.apply(List.of()));
         }
         var enumerator = new ChoiceEnumerator();
         var results = new ArrayList<T>();
-        var choiceProxy = enumerator.choiceProxy(choice.get());
+        var choiceProxy = enumerator.newChoiceProxy(choiceInterface.get());
         do {
-            enumerator.position = 0;
-            results.add(run.apply(choiceProxy));
-        } while (enumerator.advance());
+            enumerator.choicePointIndex = 0;
+            results.add(runWithChoices.apply(choiceProxy));
+        } while (enumerator.advanceToNextCombination());
         return results;
     }
 
-    private Object choiceProxy(Class<?> choice) {
+    private Object newChoiceProxy(Class<?> choiceInterface) {
         return Proxy.newProxyInstance(
-                choice.getClassLoader(),
-                new Class<?>[] {choice},
-                (_, _, arguments) -> choose((Integer) arguments[0]));
+                choiceInterface.getClassLoader(),
+                new Class<?>[] {choiceInterface},
+                (_, _, arguments) -> chooseOption((Integer) arguments[0]));
     }
 
-    private int choose(int count) {
-        if (position == chosenIndexes.size()) {
+    private int chooseOption(int optionCount) {
+        if (choicePointIndex == chosenIndexes.size()) {
             chosenIndexes.add(0);
-            optionCounts.add(count);
+            optionCounts.add(optionCount);
         }
-        return chosenIndexes.get(position++);
+        return chosenIndexes.get(choicePointIndex++);
     }
 
     /// Advances to the next combination of choices. Returns false if none is left.
-    private boolean advance() {
+    private boolean advanceToNextCombination() {
         while (!chosenIndexes.isEmpty() && chosenIndexes.getLast() + 1 >= optionCounts.getLast()) {
             chosenIndexes.removeLast();
             optionCounts.removeLast();

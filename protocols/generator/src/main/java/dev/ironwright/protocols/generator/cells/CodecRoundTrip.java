@@ -11,18 +11,18 @@ import java.util.Set;
 /// Tests that messages round-trip through the generated codec.
 final class CodecRoundTrip {
 
-    private final Optional<Method> encode;
-    private final Optional<Method> decode;
+    private final Optional<Method> encodeMethod;
+    private final Optional<Method> decodeMethod;
     private final Set<Object> testedMessages = new HashSet<>();
 
     CodecRoundTrip(Target target) {
-        var codec = target.codec().map(target::load);
-        this.encode = codec.map(type -> method(type, "encode"));
-        this.decode = codec.map(type -> method(type, "decode"));
+        var codecClass = target.codec().map(target::loadClass);
+        this.encodeMethod = codecClass.map(codecType -> findMethod(codecType, "encode"));
+        this.decodeMethod = codecClass.map(codecType -> findMethod(codecType, "decode"));
     }
 
-    private static Method method(Class<?> type, String name) {
-        return Arrays.stream(type.getMethods())
+    private static Method findMethod(Class<?> codecType, String name) {
+        return Arrays.stream(codecType.getMethods())
                 .filter(method -> method.getName().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -40,8 +40,8 @@ final class CodecRoundTrip {
 
     private Optional<String> findFailure(Object packet) {
         try {
-            var accessor = packet.getClass().getMethod("message");
-            var message = accessor.invoke(packet);
+            var messageAccessor = packet.getClass().getMethod("message");
+            var message = messageAccessor.invoke(packet);
             return testedMessages.add(message) ? testMessage(message) : Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of("cannot read a sent packet: " + e.getMessage());
@@ -49,15 +49,15 @@ final class CodecRoundTrip {
     }
 
     private Optional<String> testMessage(Object message) throws IllegalAccessException {
-        if (encode.isEmpty() || decode.isEmpty()) {
+        if (encodeMethod.isEmpty() || decodeMethod.isEmpty()) {
             return Optional.of("there is no codec for " + message);
         }
         try {
-            var bytes = encode.get().invoke(null, message);
-            var decoded = decode.get().invoke(null, bytes);
-            return message.equals(decoded)
+            var bytes = encodeMethod.get().invoke(null, message);
+            var decodedMessage = decodeMethod.get().invoke(null, bytes);
+            return message.equals(decodedMessage)
                     ? Optional.empty()
-                    : Optional.of("decoded as " + decoded);
+                    : Optional.of("decoded as " + decodedMessage);
         } catch (InvocationTargetException e) {
             return Optional.of(
                     "the codec threw %s for %s".formatted(e.getTargetException(), message));

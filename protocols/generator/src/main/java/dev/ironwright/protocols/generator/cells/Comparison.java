@@ -24,15 +24,15 @@ import java.util.Set;
 public final class Comparison {
 
     /// The maximum number of mismatches that are kept for the report.
-    private static final int MAX_REPORTED = 10;
+    private static final int MAX_REPORTED_MISMATCHES = 10;
 
     /// The number of irrelevant messages added to an inbox, to test that an action ignores
     /// them.
-    private static final int IRRELEVANT_MESSAGES = 4;
+    private static final int IRRELEVANT_MESSAGE_COUNT = 4;
 
     private final ValueTranslator translator;
-    private final Runner runner;
-    private final CodecRoundTrip codec;
+    private final GeneratedCodeRunner runner;
+    private final CodecRoundTrip codecRoundTrip;
     private final Instance instance;
     private final List<Difference> reportedDifferences = new ArrayList<>();
     private final Set<Message> sentMessages = new LinkedHashSet<>();
@@ -42,8 +42,8 @@ public final class Comparison {
 
     public Comparison(Target target, Instance instance) {
         this.translator = new ValueTranslator(target);
-        this.runner = new Runner(target, translator, instance);
-        this.codec = new CodecRoundTrip(target);
+        this.runner = new GeneratedCodeRunner(target, translator, instance);
+        this.codecRoundTrip = new CodecRoundTrip(target);
         this.instance = instance;
     }
 
@@ -60,7 +60,7 @@ public final class Comparison {
 
     /// Returns the number of distinct messages that were encoded and decoded.
     public long messages() {
-        return codec.messageCount();
+        return codecRoundTrip.messageCount();
     }
 
     public long mismatchCount() {
@@ -76,49 +76,54 @@ public final class Comparison {
     public void compareStarts() {
         for (int i = 0; i < instance.hosts().size(); i++) {
             initialStateCount++;
-            compareStart(i, instance.role(i));
+            compareInitialState(i, instance.role(i));
         }
     }
 
-    private <H> void compareStart(int index, Setup.Role<H> role) {
-        var host = instance.hosts().get(index);
-        var location = "initial state of " + host;
+    private <H> void compareInitialState(int hostIndex, Setup.Role<H> role) {
+        var host = instance.hosts().get(hostIndex);
+        var caseDescription = "initial state of " + host;
         try {
-            var outcome = role.start().apply(instance.local(index));
-            var expected = toResult(host, outcome, List.of());
-            compareResults(location, expected, runner.initialStates(host, role.state()));
+            var outcome = role.start().apply(instance.local(hostIndex));
+            var expectedResult = toResult(host, outcome, List.of());
+            compareResults(
+                    caseDescription, expectedResult, runner.initialStates(host, role.state()));
         } catch (RuntimeException e) {
-            recordMismatch(location, "an initial state", "cannot be compared: " + skipReason(e));
+            recordMismatch(
+                    caseDescription,
+                    "an initial state",
+                    "cannot be compared: " + failureMessage(e));
         }
     }
 
     /// Compares one action evaluation. Ignores actions that exist only for model checking.
     public void compare(Cell testCase) {
-        var action = testCase.action().getClass().getSimpleName();
-        if (instance.model().action(action).filter(instance.model()::isOfSearch).isPresent()) {
+        var actionName = testCase.action().getClass().getSimpleName();
+        if (instance.model().action(actionName).filter(instance.model()::isOfSearch).isPresent()) {
             return;
         }
         evaluationCount++;
-        var location = describeCell(testCase);
+        var caseDescription = describeTestCase(testCase);
         try {
-            var expected =
+            var expectedResult =
                     toResult(
                             testCase.host().orElseThrow(),
                             testCase.answer(),
                             runner.stateValues(testCase.state()));
             compareResults(
-                    location,
-                    expected,
-                    runner.run(testCase, testCase.read().map(this::translateInput)));
+                    caseDescription,
+                    expectedResult,
+                    runner.runAction(testCase, testCase.read().map(this::translateInput)));
             if (testCase.action() instanceof ReadInbox<?, ?> inboxAction) {
-                compareWithIrrelevantMessages(testCase, inboxAction, expected);
+                compareWithIrrelevantMessages(testCase, inboxAction, expectedResult);
             }
         } catch (RuntimeException e) {
-            recordMismatch(location, "an outcome", "cannot be compared: " + skipReason(e));
+            recordMismatch(
+                    caseDescription, "an outcome", "cannot be compared: " + failureMessage(e));
         }
     }
 
-    private static String skipReason(RuntimeException e) {
+    private static String failureMessage(RuntimeException e) {
         return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 
@@ -130,35 +135,37 @@ public final class Comparison {
     /// that the action's `reads` filter rejects to the inbox, and expects the same result as
     /// before.
     private <M extends Message> void compareWithIrrelevantMessages(
-            Cell testCase, ReadInbox<?, M> inboxAction, ActionResult expected) {
-        var type = typeOf(testCase).message().orElseThrow();
+            Cell testCase, ReadInbox<?, M> inboxAction, ActionResult expectedResult) {
+        var messageType = actionTypeOf(testCase).message().orElseThrow();
         @SuppressWarnings("unchecked")
         var inbox = (Inbox<M>) testCase.read().orElseThrow();
         var packets = new ArrayList<>(inbox.packets());
         for (var message : sentMessages) {
             @SuppressWarnings("unchecked")
             var typedMessage =
-                    type.isInstance(message) ? Optional.of((M) message) : Optional.<M>empty();
+                    messageType.isInstance(message)
+                            ? Optional.of((M) message)
+                            : Optional.<M>empty();
             typedMessage
                     .filter(it -> !inboxAction.reads(it))
-                    .filter(_ -> packets.size() < inbox.size() + IRRELEVANT_MESSAGES)
+                    .filter(_ -> packets.size() < inbox.size() + IRRELEVANT_MESSAGE_COUNT)
                     .ifPresent(
                             it -> packets.addFirst(new Packet<>(inbox.host(), inbox.host(), it)));
         }
         if (packets.size() > inbox.size()) {
             var paddedInbox = translator.translateNonNull(new Inbox<>(inbox.host(), packets));
             compareResults(
-                    describeCell(testCase) + " with irrelevant messages added",
-                    expected,
-                    runner.run(testCase, Optional.of(paddedInbox)));
+                    describeTestCase(testCase) + " with irrelevant messages added",
+                    expectedResult,
+                    runner.runAction(testCase, Optional.of(paddedInbox)));
         }
     }
 
-    private ActionType typeOf(Cell testCase) {
+    private ActionType actionTypeOf(Cell testCase) {
         return instance.model().action(testCase.action().getClass().getSimpleName()).orElseThrow();
     }
 
-    private static String describeCell(Cell testCase) {
+    private static String describeTestCase(Cell testCase) {
         return "%s at %s in %s%s"
                 .formatted(
                         testCase.action(),
@@ -169,84 +176,101 @@ public final class Comparison {
 
     /// Converts an outcome of a model action to an [ActionResult] that uses the generated
     /// classes, so that it can be compared with the result of the generated code.
-    private ActionResult toResult(HostId host, Outcome<?> outcome, List<?> state) {
+    private ActionResult toResult(HostId host, Outcome<?> outcome, List<?> stateValues) {
         return switch (outcome) {
             case Outcome.Skip<?>(var reason) -> new ActionResult.Skipped(reason);
             case Outcome.Stay<?>() ->
-                    new ActionResult.Moves(List.of(new ActionResult.Move(state, List.of())));
-            case Outcome.Move<?> move -> new ActionResult.Moves(List.of(translateMove(host, move)));
-            case Outcome.OneOf<?>(var moves) ->
-                    new ActionResult.Moves(
-                            moves.stream().map(move -> translateMove(host, move)).toList());
+                    new ActionResult.Transitions(
+                            List.of(new ActionResult.Transition(stateValues, List.of())));
+            case Outcome.Move<?> transition ->
+                    new ActionResult.Transitions(List.of(translateTransition(host, transition)));
+            case Outcome.OneOf<?>(var transitions) ->
+                    new ActionResult.Transitions(
+                            transitions.stream()
+                                    .map(transition -> translateTransition(host, transition))
+                                    .toList());
         };
     }
 
-    private ActionResult.Move translateMove(HostId host, Outcome.Move<?> move) {
+    private ActionResult.Transition translateTransition(HostId host, Outcome.Move<?> transition) {
         var packets = new ArrayList<>();
-        for (var send : move.sent()) {
-            sentMessages.add(send.message());
-            packets.add(translator.translateNonNull(new Packet<>(host, send.to(), send.message())));
+        for (var outgoingMessage : transition.sent()) {
+            sentMessages.add(outgoingMessage.message());
+            packets.add(
+                    translator.translateNonNull(
+                            new Packet<>(host, outgoingMessage.to(), outgoingMessage.message())));
         }
-        return new ActionResult.Move(runner.stateValues(move.next()), packets);
+        return new ActionResult.Transition(runner.stateValues(transition.next()), packets);
     }
 
-    private void compareResults(String location, ActionResult expected, ActionResult actual) {
-        if (!sameResult(expected, actual)) {
-            recordMismatch(location, expected.toString(), actual.toString());
+    private void compareResults(
+            String caseDescription, ActionResult expectedResult, ActionResult actualResult) {
+        if (!isSameResult(expectedResult, actualResult)) {
+            recordMismatch(caseDescription, expectedResult.toString(), actualResult.toString());
         }
-        if (actual instanceof ActionResult.Moves(var moves)) {
-            for (var move : moves) {
-                codec.findFailure(move.sent())
-                        .ifPresent(
-                                failure -> recordMismatch(location, "the same message", failure));
+        if (actualResult instanceof ActionResult.Transitions(var transitions)) {
+            for (var transition : transitions) {
+                codecRoundTrip
+                        .findFailure(transition.sentPackets())
+                        .ifPresent(failure ->
+                                recordMismatch(caseDescription, "the same message", failure));
             }
         }
     }
 
-    private void recordMismatch(String location, String expected, String actual) {
+    private void recordMismatch(String caseDescription, String expectedText, String actualText) {
         mismatchCount++;
-        if (reportedDifferences.size() < MAX_REPORTED) {
-            reportedDifferences.add(new Difference(location, expected, actual));
+        if (reportedDifferences.size() < MAX_REPORTED_MISMATCHES) {
+            reportedDifferences.add(new Difference(caseDescription, expectedText, actualText));
         }
     }
 
-    private boolean sameResult(ActionResult expected, ActionResult actual) {
-        if (expected instanceof ActionResult.Moves(var expectedMoves)
-                && actual instanceof ActionResult.Moves(var actualMoves)) {
-            return expectedMoves.size() == actualMoves.size()
-                    && sameMoves(expectedMoves, actualMoves);
+    private boolean isSameResult(ActionResult expectedResult, ActionResult actualResult) {
+        if (expectedResult instanceof ActionResult.Transitions(var expectedTransitions)
+                && actualResult instanceof ActionResult.Transitions(var actualTransitions)) {
+            return expectedTransitions.size() == actualTransitions.size()
+                    && areSameTransitions(expectedTransitions, actualTransitions);
         }
         // No move at all means that the action is not enabled.
-        var isDisabled = expected instanceof ActionResult.Moves(var moves) && moves.isEmpty();
-        return isDisabled ? actual instanceof ActionResult.Skipped : expected.equals(actual);
+        var isDisabled =
+                expectedResult instanceof ActionResult.Transitions(var transitions)
+                        && transitions.isEmpty();
+        return isDisabled
+                ? actualResult instanceof ActionResult.Skipped
+                : expectedResult.equals(actualResult);
     }
 
     /// Returns whether both lists contain the same moves, in any order.
-    private boolean sameMoves(
-            List<ActionResult.Move> expectedMoves, List<ActionResult.Move> actualMoves) {
-        var unmatchedMoves = new ArrayList<>(actualMoves);
-        for (var move : expectedMoves) {
-            var match = unmatchedMoves.stream().filter(each -> sameMove(move, each)).findFirst();
-            if (match.isEmpty()) {
+    private boolean areSameTransitions(
+            List<ActionResult.Transition> expectedTransitions,
+            List<ActionResult.Transition> actualTransitions) {
+        var unmatchedTransitions = new ArrayList<>(actualTransitions);
+        for (var transition : expectedTransitions) {
+            var matchingTransition =
+                    unmatchedTransitions.stream()
+                            .filter(candidate -> isSameTransition(transition, candidate))
+                            .findFirst();
+            if (matchingTransition.isEmpty()) {
                 return false;
             }
-            unmatchedMoves.remove(match.get());
+            unmatchedTransitions.remove(matchingTransition.get());
         }
         return true;
     }
 
-    private boolean sameMove(ActionResult.Move expected, ActionResult.Move actual) {
-        return expected.state().equals(actual.state())
-                && (expected.sent().equals(actual.sent())
+    private boolean isSameTransition(
+            ActionResult.Transition expectedTransition, ActionResult.Transition actualTransition) {
+        return expectedTransition.nextStateValues().equals(actualTransition.nextStateValues())
+                && (expectedTransition.sentPackets().equals(actualTransition.sentPackets())
                         || !instance.setup().network().ordered()
-                                && countOccurrences(expected.sent())
-                                        .equals(countOccurrences(actual.sent())));
+                                && countOccurrences(expectedTransition.sentPackets())
+                                        .equals(countOccurrences(actualTransition.sentPackets())));
     }
 
     private static Map<Object, Integer> countOccurrences(List<?> packets) {
-        var counts = new HashMap<Object, Integer>();
-        packets.forEach(packet -> counts.merge(packet, 1, Integer::sum));
-        return counts;
+        var countsByPacket = new HashMap<Object, Integer>();
+        packets.forEach(packet -> countsByPacket.merge(packet, 1, Integer::sum));
+        return countsByPacket;
     }
 
     /// @deprecated Use [#evaluationCount].

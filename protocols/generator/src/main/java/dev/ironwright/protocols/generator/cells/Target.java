@@ -21,33 +21,34 @@ public record Target(
         Optional<String> codec) {
 
     /// Loads a generated class by its binary name.
-    Class<?> load(String name) {
+    Class<?> loadClass(String binaryName) {
         try {
-            return Class.forName(name, true, loader);
+            return Class.forName(binaryName, true, loader);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("cannot find the generated class " + name, e);
+            throw new IllegalStateException("cannot find the generated class " + binaryName, e);
         }
     }
 
     /// Loads a support class, which has the prefix `Host` if its name clashes with a model
     /// type.
-    Class<?> supportClass(String name) {
-        return findSupportClass(name)
+    Class<?> requireSupportClass(String simpleName) {
+        return findSupportClass(simpleName)
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "the generated project is missing the support class " + name));
+                                "the generated project is missing the support class "
+                                        + simpleName));
     }
 
     /// Loads a support class, or returns empty if the project does not include it.
-    Optional<Class<?>> findSupportClass(String name) {
-        return Stream.of(name, "Host" + name)
-                .flatMap(each -> tryLoadSupportClass(each).stream())
+    Optional<Class<?>> findSupportClass(String simpleName) {
+        return Stream.of(simpleName, "Host" + simpleName)
+                .flatMap(candidateName -> tryLoadSupportClass(candidateName).stream())
                 .findFirst();
     }
 
-    private Optional<Class<?>> tryLoadSupportClass(String name) {
+    private Optional<Class<?>> tryLoadSupportClass(String simpleName) {
         try {
-            return Optional.of(Class.forName(runtime + "." + name, true, loader));
+            return Optional.of(Class.forName(runtime + "." + simpleName, true, loader));
         } catch (ClassNotFoundException _) {
             return Optional.empty();
         }

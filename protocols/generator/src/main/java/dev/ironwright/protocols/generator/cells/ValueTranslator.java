@@ -38,7 +38,7 @@ final class ValueTranslator {
             ImmutableSet.of(Clock.class, HostId.class, Inbox.class, Packet.class);
 
     private final Target target;
-    private final IdentityHashMap<Object, Object> cache = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> translatedRecords = new IdentityHashMap<>();
 
     ValueTranslator(Target target) {
         this.target = target;
@@ -55,7 +55,8 @@ final class ValueTranslator {
             case SortedMap<?, ?> map -> translateSorted(map);
             case Map<?, ?> map -> translateMap(map);
             case Enum<?> constant -> translateEnum(constant);
-            case Record record -> cache.computeIfAbsent(record, _ -> translateRecord(record));
+            case Record record ->
+                    translatedRecords.computeIfAbsent(record, _ -> translateRecord(record));
             default -> requireJdkValue(value);
         };
     }
@@ -72,47 +73,47 @@ final class ValueTranslator {
 
     /// Returns the translated values of a record's components.
     List<@Nullable Object> translateComponents(Object record) {
-        var values = new ArrayList<@Nullable Object>();
+        var translatedValues = new ArrayList<@Nullable Object>();
         for (var component : Records.components(record.getClass())) {
-            values.add(translate(Records.get(component, record)));
+            translatedValues.add(translate(Records.get(component, record)));
         }
-        return values;
+        return translatedValues;
     }
 
     private Object translateRecord(Object record) {
-        return construct(generatedClass(record.getClass()), translateComponents(record));
+        return constructRecord(generatedClass(record.getClass()), translateComponents(record));
     }
 
-    private static Object construct(Class<?> type, List<@Nullable Object> components) {
-        return Records.construct(type, components.toArray());
+    private static Object constructRecord(Class<?> type, List<@Nullable Object> componentValues) {
+        return Records.construct(type, componentValues.toArray());
     }
 
     private Class<?> generatedClass(Class<?> type) {
         if (SUPPORT_TYPES.contains(type)) {
-            return target.supportClass(type.getSimpleName());
+            return target.requireSupportClass(type.getSimpleName());
         }
-        var name = target.types().get(type.getName());
-        if (name == null) {
+        var className = target.types().get(type.getName());
+        if (className == null) {
             throw new IllegalStateException(
                     "the generated code has no counterpart of the type " + type.getName());
         }
-        return target.load(name);
+        return target.loadClass(className);
     }
 
     private Object translateEnum(Enum<?> constant) {
         var type = generatedClass(constant.getDeclaringClass());
         return Arrays.stream(type.getEnumConstants())
-                .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
+                .filter(candidate -> ((Enum<?>) candidate).name().equals(constant.name()))
                 .findFirst()
                 .orElseThrow();
     }
 
     private static Object requireJdkValue(Object value) {
-        var name = value.getClass().getName();
-        if (!name.startsWith("java.")) {
+        var className = value.getClass().getName();
+        if (!className.startsWith("java.")) {
             throw new IllegalStateException(
                     "cannot convert an instance of "
-                            + name
+                            + className
                             + " to a generated type; use records, enums and collections"
                             + " to represent "
                             + value);
@@ -121,42 +122,48 @@ final class ValueTranslator {
     }
 
     private Object translateList(List<?> list) {
-        var values = new ArrayList<@Nullable Object>();
-        list.forEach(each -> values.add(translate(each)));
+        var translatedElements = new ArrayList<@Nullable Object>();
+        list.forEach(element -> translatedElements.add(translate(element)));
         return list instanceof ImmutableList
-                ? ImmutableList.copyOf(requireNonNullElements(values))
-                : Collections.unmodifiableList(values);
+                ? ImmutableList.copyOf(requireNonNullElements(translatedElements))
+                : Collections.unmodifiableList(translatedElements);
     }
 
     private static List<Object> requireNonNullElements(List<@Nullable Object> values) {
-        return values.stream().map(each -> java.util.Objects.requireNonNull(each)).toList();
+        return values.stream().map(element -> java.util.Objects.requireNonNull(element)).toList();
     }
 
     private Object translateSet(Set<?> set) {
-        var values = new LinkedHashSet<Object>();
-        set.forEach(each -> values.add(translateNonNull(each)));
+        var translatedElements = new LinkedHashSet<Object>();
+        set.forEach(element -> translatedElements.add(translateNonNull(element)));
         return set instanceof ImmutableSet
-                ? ImmutableSet.copyOf(values)
-                : Collections.unmodifiableSet(values);
+                ? ImmutableSet.copyOf(translatedElements)
+                : Collections.unmodifiableSet(translatedElements);
     }
 
     private Object translateSorted(SortedSet<?> set) {
-        var values = new TreeSet<Object>();
-        set.forEach(each -> values.add(translateNonNull(each)));
-        return set instanceof ImmutableSortedSet ? ImmutableSortedSet.copyOfSorted(values) : values;
+        var translatedElements = new TreeSet<Object>();
+        set.forEach(element -> translatedElements.add(translateNonNull(element)));
+        return set instanceof ImmutableSortedSet
+                ? ImmutableSortedSet.copyOfSorted(translatedElements)
+                : translatedElements;
     }
 
     private Object translateMap(Map<?, ?> map) {
-        var values = new LinkedHashMap<Object, Object>();
-        map.forEach((key, value) -> values.put(translateNonNull(key), translateNonNull(value)));
+        var translatedEntries = new LinkedHashMap<Object, Object>();
+        map.forEach((key, value) ->
+                translatedEntries.put(translateNonNull(key), translateNonNull(value)));
         return map instanceof ImmutableMap
-                ? ImmutableMap.copyOf(values)
-                : Collections.unmodifiableMap(values);
+                ? ImmutableMap.copyOf(translatedEntries)
+                : Collections.unmodifiableMap(translatedEntries);
     }
 
     private Object translateSorted(SortedMap<?, ?> map) {
-        var values = new TreeMap<Object, Object>();
-        map.forEach((key, value) -> values.put(translateNonNull(key), translateNonNull(value)));
-        return map instanceof ImmutableSortedMap ? ImmutableSortedMap.copyOfSorted(values) : values;
+        var translatedEntries = new TreeMap<Object, Object>();
+        map.forEach((key, value) ->
+                translatedEntries.put(translateNonNull(key), translateNonNull(value)));
+        return map instanceof ImmutableSortedMap
+                ? ImmutableSortedMap.copyOfSorted(translatedEntries)
+                : translatedEntries;
     }
 }

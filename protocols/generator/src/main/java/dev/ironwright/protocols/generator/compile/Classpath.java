@@ -44,8 +44,9 @@ public final class Classpath {
     /// it has no code source.
     public static Path locationOf(Class<?> type) {
         try {
-            var source = type.getProtectionDomain().getCodeSource();
-            return Path.of(source == null ? URI.create("file:/") : source.getLocation().toURI());
+            var codeSource = type.getProtectionDomain().getCodeSource();
+            return Path.of(
+                    codeSource == null ? URI.create("file:/") : codeSource.getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(
                     "cannot locate the jar or folder that contains " + type.getName(), e);

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// Rewrites Java files so that arithmetic that overflows throws an `ArithmeticException`, as it does
-/// in a model, and so that hash collections iterate in the same order as in a model.
+/// Rewrites Java files so that arithmetic that overflows throws an `ArithmeticException`, as it
+/// does in a model, and so that hash collections iterate in the same order as in a model.
 public final class ExactText {
 
     /// Matches `Math` where it does not qualify a member, which suggests a model type of that
@@ -33,54 +33,66 @@ public final class ExactText {
 
     /// Returns the rewritten files by path.
     ///
-    /// @param runtime maps the simple name of a runtime class to its name in the project
+    /// @param runtimeNameMapper maps the simple name of a runtime class to its name in the project
     public static Map<String, String> of(
-            Map<String, String> sources, UnaryOperator<String> runtime) {
+            Map<String, String> sources, UnaryOperator<String> runtimeNameMapper) {
         var isMathShadowed =
                 sources.values().stream().anyMatch(it -> SHADOWED_MATH.matcher(it).find());
-        var math = isMathShadowed ? "java.lang.Math" : "Math";
-        return InMemory.read(
+        var mathClassName = isMathShadowed ? "java.lang.Math" : "Math";
+        return InMemory.withCompilationTask(
                 sources,
                 Classpath.options(),
-                task -> rewrite(sources, (JavacTask) task, new Names(math, runtime), true));
+                compilerTask ->
+                        rewrite(
+                                sources,
+                                (JavacTask) compilerTask,
+                                new QualifierNames(mathClassName, runtimeNameMapper),
+                                true));
     }
 
     /// Rewrites only the collections, and leaves arithmetic unchanged.
     ///
-    /// @param collections the package of the replacement classes
+    /// @param collectionsPackage the package of the replacement classes
     public static Map<String, String> withStableCollections(
-            Map<String, String> sources, List<String> options, String collections) {
-        var names = new Names("Math", name -> collections + "." + name);
-        return InMemory.read(
-                sources, options, task -> rewrite(sources, (JavacTask) task, names, false));
+            Map<String, String> sources, List<String> compilerOptions, String collectionsPackage) {
+        var qualifierNames = new QualifierNames("Math", name -> collectionsPackage + "." + name);
+        return InMemory.withCompilationTask(
+                sources,
+                compilerOptions,
+                compilerTask -> rewrite(sources, (JavacTask) compilerTask, qualifierNames, false));
     }
 
     /// The names by which rewritten code refers to `Math` and the support classes.
-    record Names(String math, UnaryOperator<String> runtime) {
-        String exact() {
-            return runtime.apply("Exact");
+    record QualifierNames(String mathClassName, UnaryOperator<String> runtimeNameMapper) {
+        String exactClassName() {
+            return runtimeNameMapper.apply("Exact");
         }
     }
 
     private static Map<String, String> rewrite(
-            Map<String, String> sources, JavacTask task, Names names, boolean checkOverflow) {
+            Map<String, String> sources,
+            JavacTask compilerTask,
+            QualifierNames qualifierNames,
+            boolean checkOverflow) {
         try {
-            var units = new ArrayList<CompilationUnitTree>();
-            task.parse().forEach(units::add);
-            task.analyze();
-            var trees = Trees.instance(task);
-            var result = new LinkedHashMap<>(sources);
-            for (var unit : units) {
+            var compilationUnits = new ArrayList<CompilationUnitTree>();
+            compilerTask.parse().forEach(compilationUnits::add);
+            compilerTask.analyze();
+            var trees = Trees.instance(compilerTask);
+            var rewrittenSources = new LinkedHashMap<>(sources);
+            for (var unit : compilationUnits) {
                 var path = unit.getSourceFile().getName();
-                var writer = new ExactWriter(trees, unit, sources.getOrDefault(path, ""), names);
+                var writer =
+                        new OverflowCheckRewriter(
+                                trees, unit, sources.getOrDefault(path, ""), qualifierNames);
                 if (checkOverflow) {
                     writer.scan(new TreePath(unit), null);
                 }
-                new StableCollectionWriter(trees, writer, names.runtime())
+                new StableCollectionWriter(trees, writer, qualifierNames.runtimeNameMapper())
                         .scan(new TreePath(unit), null);
-                result.put(path, writer.editedText());
+                rewrittenSources.put(path, writer.editedText());
             }
-            return result;
+            return rewrittenSources;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

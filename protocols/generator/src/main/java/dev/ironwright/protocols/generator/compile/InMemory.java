@@ -24,16 +24,16 @@ public final class InMemory {
 
     /// Recent results. Generated code is compiled once to validate it, and again to test or
     /// run it.
-    private static final Cache<Map<String, String>, Compiled> CACHE =
+    private static final Cache<Map<String, String>, Compiled> COMPILATION_CACHE =
             CacheBuilder.newBuilder().maximumSize(32).softValues().build();
 
-    private static final Set<Kind> WARNINGS = Set.of(Kind.WARNING, Kind.MANDATORY_WARNING);
+    private static final Set<Kind> WARNING_KINDS = Set.of(Kind.WARNING, Kind.MANDATORY_WARNING);
 
     private InMemory() {}
 
     /// Compiles these files, given by path, against the runtime and its libraries.
     public static Compiled compile(Map<String, String> sources) {
-        var cachedResult = CACHE.getIfPresent(sources);
+        var cachedResult = COMPILATION_CACHE.getIfPresent(sources);
         if (cachedResult != null) {
             return cachedResult;
         }
@@ -41,60 +41,64 @@ public final class InMemory {
         // A failure may be temporary: the compiler reports an interrupt as an unreadable class
         // file.
         if (compilation.errors().isEmpty()) {
-            CACHE.put(Map.copyOf(sources), compilation);
+            COMPILATION_CACHE.put(Map.copyOf(sources), compilation);
         }
         return compilation;
     }
 
     /// Compiles these files, given by path.
     ///
-    /// @param options options of the compiler
-    public static Compiled compile(Map<String, String> sources, List<String> options) {
-        return compile(sources, options, Map.of());
+    /// @param compilerOptions options of the compiler
+    public static Compiled compile(Map<String, String> sources, List<String> compilerOptions) {
+        return compile(sources, compilerOptions, Map.of());
     }
 
     /// Compiles these files, given by path.
     ///
-    /// @param options options of the compiler
-    /// @param classes additional classes that the sources may use, by binary name
+    /// @param compilerOptions options of the compiler
+    /// @param additionalClasses additional classes that the sources may use, by binary name
     public static Compiled compile(
-            Map<String, String> sources, List<String> options, Map<String, byte[]> classes) {
-        var result = compiler(options).compile(files(sources), classes);
-        boolean warningsAreErrors = !result.succeeded() && options.contains("-Werror");
+            Map<String, String> sources,
+            List<String> compilerOptions,
+            Map<String, byte[]> additionalClasses) {
+        var compilerResult =
+                newCompiler(compilerOptions).compile(toSourceFiles(sources), additionalClasses);
+        boolean warningsAreErrors =
+                !compilerResult.succeeded() && compilerOptions.contains("-Werror");
         return new Compiled(
-                result.classes(),
-                faults(result, kind -> kind == Kind.ERROR || warningsAreErrors),
-                faults(result, WARNINGS::contains));
+                compilerResult.classes(),
+                selectDiagnostics(compilerResult, kind -> kind == Kind.ERROR || warningsAreErrors),
+                selectDiagnostics(compilerResult, WARNING_KINDS::contains));
     }
 
     /// Passes an unstarted compilation task for the files to the reader, and returns its
     /// result.
-    static <T> T read(
+    static <T> T withCompilationTask(
             Map<String, String> sources,
-            List<String> options,
-            Function<JavaCompiler.CompilationTask, T> reader) {
-        return compiler(options).read(files(sources), reader);
+            List<String> compilerOptions,
+            Function<JavaCompiler.CompilationTask, T> taskFunction) {
+        return newCompiler(compilerOptions).read(toSourceFiles(sources), taskFunction);
     }
 
-    private static MemoryCompiler compiler(List<String> options) {
-        return new MemoryCompiler(options, List.of(), MemoryCompiler.Names.AS_THE_FILE);
+    private static MemoryCompiler newCompiler(List<String> compilerOptions) {
+        return new MemoryCompiler(compilerOptions, List.of(), MemoryCompiler.Names.AS_THE_FILE);
     }
 
-    private static List<SourceFile> files(Map<String, String> sources) {
+    private static List<SourceFile> toSourceFiles(Map<String, String> sources) {
         return sources.entrySet().stream()
-                .map(each -> new SourceFile(each.getKey(), each.getValue()))
+                .map(sourceEntry -> new SourceFile(sourceEntry.getKey(), sourceEntry.getValue()))
                 .toList();
     }
 
-    private static List<Compiled.Fault> faults(
-            MemoryCompiler.Result result, Predicate<Kind> kindFilter) {
-        return result.messages().stream()
+    private static List<Compiled.Fault> selectDiagnostics(
+            MemoryCompiler.Result compilerResult, Predicate<Kind> kindFilter) {
+        return compilerResult.messages().stream()
                 .filter(message -> kindFilter.test(message.getKind()))
-                .map(InMemory::fault)
+                .map(InMemory::toFault)
                 .toList();
     }
 
-    private static Compiled.Fault fault(Diagnostic<? extends JavaFileObject> diagnostic) {
+    private static Compiled.Fault toFault(Diagnostic<? extends JavaFileObject> diagnostic) {
         return new Compiled.Fault(
                 Optional.<JavaFileObject>ofNullable(diagnostic.getSource())
                         .map(JavaFileObject::getName)

@@ -18,82 +18,92 @@ import javax.lang.model.type.TypeKind;
 
 /// Recognizes loop counters that need no overflow check, as in `for (int i = 0; i < n; i++)`.
 ///
-/// @param name the counter variable
-/// @param step `i++` or `i--`
-record LoopCounter(String name, UnaryTree step, Overflow types) {
+/// @param counterName the counter variable
+/// @param updateExpression `i++` or `i--`
+record LoopCounter(
+        String counterName, UnaryTree updateExpression, OverflowAnalysis overflowAnalysis) {
 
     /// Returns whether the expression is the update of a loop counter that cannot overflow.
-    static boolean isSafeUpdate(TreePath path, Overflow types) {
-        return path.getLeaf() instanceof UnaryTree step
+    static boolean isSafeUpdate(TreePath path, OverflowAnalysis overflowAnalysis) {
+        return path.getLeaf() instanceof UnaryTree updateExpression
                 && path.getParentPath().getParentPath().getLeaf() instanceof ForLoopTree loop
                 && loop.getUpdate().size() == 1
                 && loop.getUpdate().getFirst().equals(path.getParentPath().getLeaf())
                 && loop.getCondition() != null
-                && new LoopCounter(step.getExpression().toString(), step, types)
-                        .isBounded(loop, path.getParentPath().getParentPath());
+                && new LoopCounter(
+                                updateExpression.getExpression().toString(),
+                                updateExpression,
+                                overflowAnalysis)
+                        .isCounterBounded(loop, path.getParentPath().getParentPath());
     }
 
-    private boolean isBounded(ForLoopTree loop, TreePath path) {
+    private boolean isCounterBounded(ForLoopTree loop, TreePath path) {
         return loop.getInitializer().stream()
-                        .anyMatch(it ->
-                                it instanceof VariableTree variable
-                                        && variable.getName().contentEquals(name))
-                && isBounded(loop.getCondition(), path)
-                && !isChangedIn(loop.getStatement());
+                        .anyMatch(initializer ->
+                                initializer instanceof VariableTree variable
+                                        && variable.getName().contentEquals(counterName))
+                && isCounterBounded(loop.getCondition(), path)
+                && !isCounterChangedIn(loop.getStatement());
     }
 
-    private boolean isBounded(ExpressionTree condition, TreePath path) {
-        if (!(condition instanceof BinaryTree it)) {
+    private boolean isCounterBounded(ExpressionTree condition, TreePath path) {
+        if (!(condition instanceof BinaryTree binaryCondition)) {
             return false;
         }
-        if (it.getKind() == Tree.Kind.CONDITIONAL_AND) {
-            return isBounded(it.getLeftOperand(), path) || isBounded(it.getRightOperand(), path);
+        if (binaryCondition.getKind() == Tree.Kind.CONDITIONAL_AND) {
+            return isCounterBounded(binaryCondition.getLeftOperand(), path)
+                    || isCounterBounded(binaryCondition.getRightOperand(), path);
         }
         var isIncrement =
-                step.getKind() == Tree.Kind.POSTFIX_INCREMENT
-                        || step.getKind() == Tree.Kind.PREFIX_INCREMENT;
-        return it.getLeftOperand().toString().equals(name)
-                && types.kind(new TreePath(path, it.getLeftOperand())) == TypeKind.INT
-                && types.kind(new TreePath(path, it.getRightOperand())) == TypeKind.INT
-                && switch (it.getKind()) {
+                updateExpression.getKind() == Tree.Kind.POSTFIX_INCREMENT
+                        || updateExpression.getKind() == Tree.Kind.PREFIX_INCREMENT;
+        return binaryCondition.getLeftOperand().toString().equals(counterName)
+                && overflowAnalysis.unboxedKindOf(
+                                new TreePath(path, binaryCondition.getLeftOperand()))
+                        == TypeKind.INT
+                && overflowAnalysis.unboxedKindOf(
+                                new TreePath(path, binaryCondition.getRightOperand()))
+                        == TypeKind.INT
+                && switch (binaryCondition.getKind()) {
                     case LESS_THAN -> isIncrement;
                     case GREATER_THAN -> !isIncrement;
                     case GREATER_THAN_EQUAL ->
-                            !isIncrement && it.getRightOperand() instanceof LiteralTree;
+                            !isIncrement
+                                    && binaryCondition.getRightOperand() instanceof LiteralTree;
                     default -> false;
                 };
     }
 
-    private boolean isChangedIn(Tree body) {
+    private boolean isCounterChangedIn(Tree loopBody) {
         var scanner =
                 new TreeScanner<@Nullable Void, @Nullable Void>() {
                     private boolean isCounterModified;
 
                     @Override
                     public @Nullable Void visitAssignment(
-                            AssignmentTree it, @Nullable Void unused) {
-                        checkTarget(it.getVariable());
-                        return super.visitAssignment(it, null);
+                            AssignmentTree tree, @Nullable Void unused) {
+                        noteAssignmentTarget(tree.getVariable());
+                        return super.visitAssignment(tree, null);
                     }
 
                     @Override
                     public @Nullable Void visitCompoundAssignment(
-                            CompoundAssignmentTree it, @Nullable Void unused) {
-                        checkTarget(it.getVariable());
-                        return super.visitCompoundAssignment(it, null);
+                            CompoundAssignmentTree tree, @Nullable Void unused) {
+                        noteAssignmentTarget(tree.getVariable());
+                        return super.visitCompoundAssignment(tree, null);
                     }
 
                     @Override
-                    public @Nullable Void visitUnary(UnaryTree it, @Nullable Void unused) {
-                        checkTarget(it.getExpression());
-                        return super.visitUnary(it, null);
+                    public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void unused) {
+                        noteAssignmentTarget(tree.getExpression());
+                        return super.visitUnary(tree, null);
                     }
 
-                    private void checkTarget(ExpressionTree variable) {
-                        isCounterModified |= variable.toString().equals(name);
+                    private void noteAssignmentTarget(ExpressionTree variable) {
+                        isCounterModified |= variable.toString().equals(counterName);
                     }
                 };
-        scanner.scan(body, null);
+        scanner.scan(loopBody, null);
         return scanner.isCounterModified;
     }
 }

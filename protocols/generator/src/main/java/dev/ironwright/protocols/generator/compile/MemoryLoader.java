@@ -5,19 +5,19 @@ import java.util.Map;
 /// Loads classes that were compiled in memory.
 public final class MemoryLoader extends ClassLoader {
 
-    private final Map<String, byte[]> classes;
+    private final Map<String, byte[]> bytecodeByName;
 
     /// @param parent the loader of the libraries that the classes use
-    public MemoryLoader(Map<String, byte[]> classes, ClassLoader parent) {
+    public MemoryLoader(Map<String, byte[]> bytecodeByName, ClassLoader parent) {
         super(parent);
-        this.classes = Map.copyOf(classes);
+        this.bytecodeByName = Map.copyOf(bytecodeByName);
     }
 
     /// Prefers this loader's classes, because a generated class may have the name of a model
     /// class.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!classes.containsKey(name)) {
+        if (!bytecodeByName.containsKey(name)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -28,7 +28,7 @@ public final class MemoryLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        var bytes = classes.get(name);
+        var bytes = bytecodeByName.get(name);
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }

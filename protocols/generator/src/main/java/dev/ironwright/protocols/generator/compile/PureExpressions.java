@@ -20,31 +20,31 @@ record PureExpressions(Trees trees) {
     boolean isPure(TreePath path) {
         return switch (path.getLeaf()) {
             case IdentifierTree _, LiteralTree _ -> true;
-            case MemberSelectTree it -> isChildPure(path, it.getExpression());
-            case ParenthesizedTree it -> isChildPure(path, it.getExpression());
-            case TypeCastTree it -> isChildPure(path, it.getExpression());
-            case ArrayAccessTree it ->
-                    isChildPure(path, it.getExpression()) && isChildPure(path, it.getIndex());
-            case BinaryTree it ->
-                    isChildPure(path, it.getLeftOperand())
-                            && isChildPure(path, it.getRightOperand());
-            case MethodInvocationTree it ->
-                    isRecordMethod(new TreePath(path, it.getMethodSelect()))
-                            && it.getArguments().isEmpty()
-                            && isChildPure(path, it.getMethodSelect());
+            case MemberSelectTree tree -> isChildPure(path, tree.getExpression());
+            case ParenthesizedTree tree -> isChildPure(path, tree.getExpression());
+            case TypeCastTree tree -> isChildPure(path, tree.getExpression());
+            case ArrayAccessTree tree ->
+                    isChildPure(path, tree.getExpression()) && isChildPure(path, tree.getIndex());
+            case BinaryTree tree ->
+                    isChildPure(path, tree.getLeftOperand())
+                            && isChildPure(path, tree.getRightOperand());
+            case MethodInvocationTree tree ->
+                    isRecordMethod(new TreePath(path, tree.getMethodSelect()))
+                            && tree.getArguments().isEmpty()
+                            && isChildPure(path, tree.getMethodSelect());
             default -> false;
         };
     }
 
-    private boolean isChildPure(TreePath path, ExpressionTree child) {
-        return isPure(new TreePath(path, child));
+    private boolean isChildPure(TreePath parentPath, ExpressionTree child) {
+        return isPure(new TreePath(parentPath, child));
     }
 
     /// Returns whether the method is declared in a record. Such methods are assumed to have no
     /// side effects.
-    private boolean isRecordMethod(TreePath method) {
-        var element = trees.getElement(method);
-        var owner = element == null ? null : element.getEnclosingElement();
-        return owner != null && owner.getKind() == ElementKind.RECORD;
+    private boolean isRecordMethod(TreePath methodPath) {
+        var element = trees.getElement(methodPath);
+        var declaringType = element == null ? null : element.getEnclosingElement();
+        return declaringType != null && declaringType.getKind() == ElementKind.RECORD;
     }
 }

@@ -25,18 +25,20 @@ import java.util.stream.Collectors;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 
-/// Applies [CollectionReplacements] to a source file, by adding edits to an [ExactWriter].
+/// Applies [CollectionReplacements] to a source file, by adding edits to an
+/// [OverflowCheckRewriter].
 final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private final Trees trees;
-    private final ExactWriter writer;
-    private final UnaryOperator<String> runtime;
+    private final OverflowCheckRewriter rewriter;
+    private final UnaryOperator<String> runtimeNameMapper;
 
-    /// @param runtime maps the simple name of a runtime class to its name in the project
-    StableCollectionWriter(Trees trees, ExactWriter writer, UnaryOperator<String> runtime) {
+    /// @param runtimeNameMapper maps the simple name of a runtime class to its name in the project
+    StableCollectionWriter(
+            Trees trees, OverflowCheckRewriter rewriter, UnaryOperator<String> runtimeNameMapper) {
         this.trees = trees;
-        this.writer = writer;
-        this.runtime = runtime;
+        this.rewriter = rewriter;
+        this.runtimeNameMapper = runtimeNameMapper;
     }
 
     @Override
@@ -45,11 +47,11 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
             return null;
         }
         if ((tree instanceof IdentifierTree || tree instanceof MemberSelectTree)
-                && writer.end(tree) > writer.begin(tree)
-                && writer.begin(tree) >= 0) {
-            var replacement = CollectionReplacements.TYPES.get(typeName(tree));
+                && rewriter.endOffsetOf(tree) > rewriter.startOffsetOf(tree)
+                && rewriter.startOffsetOf(tree) >= 0) {
+            var replacement = CollectionReplacements.REPLACEMENT_TYPE_NAMES.get(typeName(tree));
             if (replacement != null) {
-                replace(tree, replacement);
+                replaceTree(tree, replacement);
                 return null;
             }
         }
@@ -58,9 +60,10 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
 
     @Override
     public @Nullable Void visitClass(ClassTree tree, @Nullable Void unused) {
-        var parent = tree.getExtendsClause();
-        if (parent != null && !tree.getSimpleName().isEmpty()) {
-            stableSubclass(parent).ifPresent(name -> replace(rawType(parent), name));
+        var superclass = tree.getExtendsClause();
+        if (superclass != null && !tree.getSimpleName().isEmpty()) {
+            stableSubclassNameOf(superclass)
+                    .ifPresent(subclassName -> replaceTree(rawType(superclass), subclassName));
         }
         return super.visitClass(tree, null);
     }
@@ -68,18 +71,18 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
     @Override
     public @Nullable Void visitNewClass(NewClassTree tree, @Nullable Void unused) {
         var type = tree.getIdentifier();
-        var subclass = stableSubclass(type);
-        if (subclass.isEmpty()) {
+        var stableSubclassName = stableSubclassNameOf(type);
+        if (stableSubclassName.isEmpty()) {
             return super.visitNewClass(tree, null);
         }
         if (tree.getClassBody() == null) {
             // A factory keeps the static type, which `var` and type inference depend on.
-            writer.replace(
-                    writer.begin(tree),
-                    writer.end(type),
-                    subclass.get() + "." + typeArguments(type) + "create");
+            rewriter.replaceRange(
+                    rewriter.startOffsetOf(tree),
+                    rewriter.endOffsetOf(type),
+                    stableSubclassName.get() + "." + typeArgumentsTextOf(type) + "create");
         } else {
-            replace(rawType(type), subclass.get());
+            replaceTree(rawType(type), stableSubclassName.get());
             scan(tree.getClassBody(), null);
         }
         return scan(tree.getArguments(), null);
@@ -87,45 +90,59 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
 
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
-        var select = tree.getMethodSelect();
-        if (!(trees.getElement(new TreePath(getCurrentPath(), select))
+        var methodSelect = tree.getMethodSelect();
+        if (!(trees.getElement(new TreePath(getCurrentPath(), methodSelect))
                 instanceof ExecutableElement method)) {
             return super.visitMethodInvocation(tree, null);
         }
-        var owner = String.valueOf(method.getEnclosingElement());
-        var name = method.getSimpleName().toString();
-        int count = method.getParameters().size();
-        var factory = CollectionReplacements.factory(owner, name, count);
-        if (factory.isPresent()) {
-            replace(
-                    select,
-                    name(factory.get().owner())
+        var declaringClassName = String.valueOf(method.getEnclosingElement());
+        var methodName = method.getSimpleName().toString();
+        int parameterCount = method.getParameters().size();
+        var replacementFactory =
+                CollectionReplacements.staticMethodReplacement(
+                        declaringClassName, methodName, parameterCount);
+        if (replacementFactory.isPresent()) {
+            replaceTree(
+                    methodSelect,
+                    runtimeClassName(replacementFactory.get().owner())
                             + "."
                             + formatTypeArguments(tree.getTypeArguments())
-                            + factory.get().name());
+                            + replacementFactory.get().name());
             return scan(tree.getArguments(), null);
         }
-        CollectionReplacements.wrapper(owner, name, count, method.isVarArgs())
-                .ifPresent(wrapper -> {
-                    writer.insert(
-                            writer.begin(tree), name(wrapper.owner()) + "." + wrapper.name() + "(");
-                    writer.insert(writer.end(tree) - 1, ")");
+        CollectionReplacements.orderingWrapper(
+                        declaringClassName, methodName, parameterCount, method.isVarArgs())
+                .ifPresent(wrapperMethod -> {
+                    rewriter.insertAt(
+                            rewriter.startOffsetOf(tree),
+                            runtimeClassName(wrapperMethod.owner())
+                                    + "."
+                                    + wrapperMethod.name()
+                                    + "(");
+                    rewriter.insertAt(rewriter.endOffsetOf(tree) - 1, ")");
                 });
-        if (CollectionReplacements.dropsLastArgument(owner, name, count)) {
-            writer.insert(writer.end(select), "(java.lang.Math.max");
-            writer.insert(writer.end(tree) - 1, ")");
+        if (CollectionReplacements.dropsLastArgument(
+                declaringClassName, methodName, parameterCount)) {
+            rewriter.insertAt(rewriter.endOffsetOf(methodSelect), "(java.lang.Math.max");
+            rewriter.insertAt(rewriter.endOffsetOf(tree) - 1, ")");
         }
-        var replacementName = CollectionReplacements.renamed(owner, name);
-        if (select instanceof IdentifierTree
-                && (!replacementName.equals(name)
-                        || CollectionReplacements.TYPES.containsKey(owner))) {
-            replace(
-                    select,
-                    CollectionReplacements.TYPES.getOrDefault(owner, owner)
+        var replacementName =
+                CollectionReplacements.replacementMethodName(declaringClassName, methodName);
+        if (methodSelect instanceof IdentifierTree
+                && (!replacementName.equals(methodName)
+                        || CollectionReplacements.REPLACEMENT_TYPE_NAMES.containsKey(
+                                declaringClassName))) {
+            replaceTree(
+                    methodSelect,
+                    CollectionReplacements.REPLACEMENT_TYPE_NAMES.getOrDefault(
+                                    declaringClassName, declaringClassName)
                             + "."
                             + replacementName);
-        } else if (!replacementName.equals(name)) {
-            writer.replace(writer.end(select) - name.length(), writer.end(select), replacementName);
+        } else if (!replacementName.equals(methodName)) {
+            rewriter.replaceRange(
+                    rewriter.endOffsetOf(methodSelect) - methodName.length(),
+                    rewriter.endOffsetOf(methodSelect),
+                    replacementName);
         }
         return super.visitMethodInvocation(tree, null);
     }
@@ -133,28 +150,32 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
     @Override
     public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void unused) {
         if (trees.getElement(getCurrentPath()) instanceof ExecutableElement method) {
-            var factory =
-                    CollectionReplacements.reference(
+            var replacementFactory =
+                    CollectionReplacements.methodRefReplacement(
                             String.valueOf(method.getEnclosingElement()),
                             method.getSimpleName().toString(),
                             method.getParameters().size(),
                             method.isVarArgs());
-            if (factory.isPresent()) {
-                var arguments =
-                        typeArguments(tree.getQualifierExpression())
+            if (replacementFactory.isPresent()) {
+                var typeArgumentsText =
+                        typeArgumentsTextOf(tree.getQualifierExpression())
                                 + formatTypeArguments(tree.getTypeArguments());
-                replace(
+                replaceTree(
                         tree,
-                        name(factory.get().owner()) + "::" + arguments + factory.get().name());
+                        runtimeClassName(replacementFactory.get().owner())
+                                + "::"
+                                + typeArgumentsText
+                                + replacementFactory.get().name());
                 return null;
             }
         }
         return super.visitMemberReference(tree, null);
     }
 
-    private Optional<String> stableSubclass(Tree type) {
-        return Optional.ofNullable(CollectionReplacements.SUBCLASSES.get(typeName(rawType(type))))
-                .map(this::name);
+    private Optional<String> stableSubclassNameOf(Tree type) {
+        return Optional.ofNullable(
+                        CollectionReplacements.REPLACEMENT_SUBCLASSES.get(typeName(rawType(type))))
+                .map(this::runtimeClassName);
     }
 
     private String typeName(Tree tree) {
@@ -164,12 +185,14 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
     }
 
     private static Tree rawType(Tree type) {
-        return type instanceof ParameterizedTypeTree generic ? generic.getType() : type;
+        return type instanceof ParameterizedTypeTree parameterizedType
+                ? parameterizedType.getType()
+                : type;
     }
 
-    private String typeArguments(Tree type) {
-        return type instanceof ParameterizedTypeTree generic
-                ? formatTypeArguments(generic.getTypeArguments())
+    private String typeArgumentsTextOf(Tree type) {
+        return type instanceof ParameterizedTypeTree parameterizedType
+                ? formatTypeArguments(parameterizedType.getTypeArguments())
                 : "";
     }
 
@@ -177,19 +200,28 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
         if (types == null || types.isEmpty()) {
             return "";
         }
-        var text = types.stream().map(writer::text).collect(Collectors.joining(", ", "<", ">"));
-        for (var names : CollectionReplacements.TYPES.entrySet()) {
-            var simpleName = names.getKey().substring(names.getKey().lastIndexOf('.') + 1);
-            text = text.replaceAll("[\\w.]*\\b" + simpleName + "\\b", names.getValue());
+        var typeArgumentsText =
+                types.stream()
+                        .map(rewriter::sourceTextOf)
+                        .collect(Collectors.joining(", ", "<", ">"));
+        for (var typeReplacement : CollectionReplacements.REPLACEMENT_TYPE_NAMES.entrySet()) {
+            var simpleName =
+                    typeReplacement
+                            .getKey()
+                            .substring(typeReplacement.getKey().lastIndexOf('.') + 1);
+            typeArgumentsText =
+                    typeArgumentsText.replaceAll(
+                            "[\\w.]*\\b" + simpleName + "\\b", typeReplacement.getValue());
         }
-        return text;
+        return typeArgumentsText;
     }
 
-    private String name(Class<?> type) {
-        return runtime.apply(type.getSimpleName());
+    private String runtimeClassName(Class<?> type) {
+        return runtimeNameMapper.apply(type.getSimpleName());
     }
 
-    private void replace(Tree tree, String text) {
-        writer.replace(writer.begin(tree), writer.end(tree), text);
+    private void replaceTree(Tree tree, String replacement) {
+        rewriter.replaceRange(
+                rewriter.startOffsetOf(tree), rewriter.endOffsetOf(tree), replacement);
     }
 }

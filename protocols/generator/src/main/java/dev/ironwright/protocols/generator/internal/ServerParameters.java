@@ -13,58 +13,68 @@ import java.util.regex.Pattern;
 /// Reads and sets the parameter values with which a generated project's servers start.
 public final class ServerParameters {
 
-    private static final Pattern DEFAULTS = Pattern.compile("(?s)\\bPARAMETERS\\s*=.*?\\);\\R");
-    private static final Pattern DEFAULT = Pattern.compile("\"([^\"=]+)=([^\"]*)\"");
+    private static final Pattern DEFAULTS_DECLARATION =
+            Pattern.compile("(?s)\\bPARAMETERS\\s*=.*?\\);\\R");
+    private static final Pattern DEFAULT_VALUE_LITERAL = Pattern.compile("\"([^\"=]+)=([^\"]*)\"");
     private static final Pattern CONFIGURATION_SETTING =
             Pattern.compile("(?m)^\\h*set\\.([^\\s=]+)\\h*=\\h*\"?(.*?)\"?(?:\\h+#.*)?\\h*$");
 
     private ServerParameters() {}
 
     /// Returns the server class's defaults, overridden by the project's `cluster.conf`.
-    public static Map<String, String> of(GeneratedProject project) {
-        var values = new LinkedHashMap<String, String>();
+    public static Map<String, String> startValuesOf(GeneratedProject project) {
+        var valuesByParameter = new LinkedHashMap<String, String>();
         serverFile(project).stream()
-                .flatMap(file -> DEFAULTS.matcher(file.text()).results())
-                .flatMap(defaults -> DEFAULT.matcher(defaults.group()).results())
-                .forEach(match -> values.put(match.group(1), match.group(2)));
+                .flatMap(file -> DEFAULTS_DECLARATION.matcher(file.text()).results())
+                .flatMap(defaultsDeclaration ->
+                        DEFAULT_VALUE_LITERAL.matcher(defaultsDeclaration.group()).results())
+                .forEach(match -> valuesByParameter.put(match.group(1), match.group(2)));
         project.file("cluster.conf").stream()
                 .flatMap(file -> CONFIGURATION_SETTING.matcher(file.text()).results())
-                .forEach(match -> values.replace(match.group(1), match.group(2)));
-        return values;
+                .forEach(match -> valuesByParameter.replace(match.group(1), match.group(2)));
+        return valuesByParameter;
     }
 
     /// Returns the project with other defaults. Ignores names that are not server parameters.
     public static GeneratedProject withDefaults(
-            GeneratedProject project, Map<String, String> values) {
+            GeneratedProject project, Map<String, String> valuesByParameter) {
         var files = new ArrayList<>(project.files());
         serverFile(project)
                 .ifPresent(file -> {
-                    var text =
-                            DEFAULTS.matcher(file.text())
+                    var updatedSource =
+                            DEFAULTS_DECLARATION
+                                    .matcher(file.text())
                                     .replaceFirst(match ->
                                             Matcher.quoteReplacement(
-                                                    replace(match.group(), values)));
-                    files.set(files.indexOf(file), new GeneratedFile(file.path(), text));
+                                                    replaceDefaults(
+                                                            match.group(), valuesByParameter)));
+                    files.set(files.indexOf(file), new GeneratedFile(file.path(), updatedSource));
                 });
         return new GeneratedProject(
                 project.name(), files, project.actions(), project.hosts(), project.types());
     }
 
-    private static String replace(String defaults, Map<String, String> values) {
-        return DEFAULT.matcher(defaults)
+    private static String replaceDefaults(
+            String defaultsDeclaration, Map<String, String> valuesByParameter) {
+        return DEFAULT_VALUE_LITERAL
+                .matcher(defaultsDeclaration)
                 .replaceAll(match -> {
-                    var value = values.get(match.group(1));
+                    var newDefault = valuesByParameter.get(match.group(1));
                     return Matcher.quoteReplacement(
-                            value == null ? match.group() : literal(match.group(1) + "=" + value));
+                            newDefault == null
+                                    ? match.group()
+                                    : toStringLiteral(match.group(1) + "=" + newDefault));
                 });
     }
 
-    private static String literal(String text) {
+    private static String toStringLiteral(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private static Optional<GeneratedFile> serverFile(GeneratedProject project) {
         return project.server()
-                .flatMap(name -> project.file("src/main/java/" + name.replace('.', '/') + ".java"));
+                .flatMap(serverClassName ->
+                        project.file(
+                                "src/main/java/" + serverClassName.replace('.', '/') + ".java"));
     }
 }

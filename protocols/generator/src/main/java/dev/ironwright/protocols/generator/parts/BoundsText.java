@@ -10,18 +10,18 @@ final class BoundsText {
 
     private BoundsText() {}
 
-    /// @param type the simple name of the bounds record
-    static String of(String type, Record bounds) {
+    /// @param boundsTypeName the simple name of the bounds record
+    static String constructorCall(String boundsTypeName, Record bounds) {
         return Records.components(bounds.getClass()).stream()
-                .map(component -> value(Records.get(component, bounds)))
-                .collect(Collectors.joining(", ", "new " + type + "(", ")"));
+                .map(component -> toJavaExpression(Records.get(component, bounds)))
+                .collect(Collectors.joining(", ", "new " + boundsTypeName + "(", ")"));
     }
 
-    private static String value(Object value) {
+    private static String toJavaExpression(Object value) {
         return switch (value) {
             case List<?> list ->
                     list.stream()
-                            .map(BoundsText::value)
+                            .map(BoundsText::toJavaExpression)
                             .collect(Collectors.joining(", ", "List.of(", ")"));
             case Long number -> number + "L";
             case Enum<?> constant ->

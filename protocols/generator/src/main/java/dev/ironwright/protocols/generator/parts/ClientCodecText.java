@@ -8,10 +8,12 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
 /// Generates the adapter that encodes client requests as protocol messages and decodes replies.
-record ClientCodecText(Layout layout, Messages messages, TypeNames types, Clients clients) {
+record ClientCodecText(
+        ProjectLayout layout, MessageTypes messageTypes, TypeNames typeNames, Clients clientSpec) {
 
-    String text(String session) {
-        var values = new CodecValues(layout, messages, CodecFile.name(layout), "");
+    String adapterClassCode(String sessionClassName) {
+        var codecExpressions =
+                new CodecExpressions(layout, messageTypes, CodecFile.className(layout), "");
         return """
         /// Encodes client requests as protocol messages, and decodes the replies.
         private static final class Wording implements @Session@.Wording {
@@ -34,46 +36,46 @@ record ClientCodecText(Layout layout, Messages messages, TypeNames types, Client
             }
         }\
         """
-                .replace("@arguments@", arguments())
-                .replace("@Request@", values.shortName(clients.request()))
-                .replace("@Reply@", values.shortName(clients.reply()))
-                .replace("@number@", number(clients.reply()).getName())
-                .replace("@content@", content(clients.reply()).getName())
-                .replace("@Session@", session)
-                .replace("@Parameters@", types.runtime("Parameters"))
-                .replace("@Malformed@", types.runtime("MalformedMessageException"))
-                .replace("@Codec@", CodecFile.name(layout));
+                .replace("@arguments@", requestArgumentsCode())
+                .replace("@Request@", codecExpressions.shortClassName(clientSpec.request()))
+                .replace("@Reply@", codecExpressions.shortClassName(clientSpec.reply()))
+                .replace("@number@", numberComponent(clientSpec.reply()).getName())
+                .replace("@content@", contentComponent(clientSpec.reply()).getName())
+                .replace("@Session@", sessionClassName)
+                .replace("@Parameters@", typeNames.runtime("Parameters"))
+                .replace("@Malformed@", typeNames.runtime("MalformedMessageException"))
+                .replace("@Codec@", CodecFile.className(layout));
     }
 
-    private String arguments() {
-        var number =
-                number(clients.request()).getType() == int.class
+    private String requestArgumentsCode() {
+        var numberArgument =
+                numberComponent(clientSpec.request()).getType() == int.class
                         ? "Math.toIntExact(number)"
                         : "number";
-        var content = types.runtime("Parameters") + ".text(content)";
-        return clients.request().getRecordComponents()[0].getType().isPrimitive()
-                ? number + ", " + content
-                : content + ", " + number;
+        var contentArgument = typeNames.runtime("Parameters") + ".text(content)";
+        return clientSpec.request().getRecordComponents()[0].getType().isPrimitive()
+                ? numberArgument + ", " + contentArgument
+                : contentArgument + ", " + numberArgument;
     }
 
-    private RecordComponent number(Class<?> message) {
-        return component(message, int.class, long.class);
+    private RecordComponent numberComponent(Class<?> messageType) {
+        return componentOfType(messageType, int.class, long.class);
     }
 
-    private RecordComponent content(Class<?> message) {
-        return component(message, String.class);
+    private RecordComponent contentComponent(Class<?> messageType) {
+        return componentOfType(messageType, String.class);
     }
 
-    private RecordComponent component(Class<?> message, Class<?>... types) {
-        var components = message.getRecordComponents();
+    private RecordComponent componentOfType(Class<?> messageType, Class<?>... allowedTypes) {
+        var components = messageType.getRecordComponents();
         return Arrays.stream(components)
-                .filter(each -> components.length == 2)
-                .filter(each -> Arrays.asList(types).contains(each.getType()))
+                .filter(component -> components.length == 2)
+                .filter(component -> Arrays.asList(allowedTypes).contains(component.getType()))
                 .findFirst()
                 .orElseThrow(() ->
                         new Ungeneratable(
                                 "client requests and replies must have exactly two"
                                         + " components, an int or long and a String; change "
-                                        + message.getSimpleName()));
+                                        + messageType.getSimpleName()));
     }
 }

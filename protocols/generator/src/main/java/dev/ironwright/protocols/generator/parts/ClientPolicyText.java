@@ -11,42 +11,43 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Writes the methods that specify how the runtime treats clients, where defaults do not apply.
-record ClientPolicyText(Setup setup, List<BoundsType.Bound> parameters) {
+record ClientPolicyText(Setup setup, List<BoundsType.Bound> serverParameters) {
 
-    List<String> methods() {
-        var methods = new ArrayList<String>();
+    List<String> overrideMethods() {
+        var methodTexts = new ArrayList<String>();
         if (setup.serves() && !setup.toleratesDuplicates()) {
-            methods.add(method("boolean toleratesDuplicates()", "false"));
+            methodTexts.add(overrideMethod("boolean toleratesDuplicates()", "false"));
         }
-        if (setup.programs().filter(ClientPolicyText::hasFarewell).isPresent()) {
-            methods.add(method("boolean expiresSessions()", "true"));
+        if (setup.programs().filter(ClientPolicyText::overridesFarewell).isPresent()) {
+            methodTexts.add(overrideMethod("boolean expiresSessions()", "true"));
         }
         if (setup.boundsSessions()) {
-            methods.add(method("boolean boundsSessions()", "true"));
+            methodTexts.add(overrideMethod("boolean boundsSessions()", "true"));
         }
-        setup.requestLimit().map(this::requestLimit).ifPresent(methods::add);
-        return methods;
+        setup.requestLimit().map(this::requestLimitMethod).ifPresent(methodTexts::add);
+        return methodTexts;
     }
 
-    private static boolean hasFarewell(Programs programs) {
-        return Arrays.stream(programs.conversation().getMethods())
+    private static boolean overridesFarewell(Programs clientPrograms) {
+        return Arrays.stream(clientPrograms.conversation().getMethods())
                 .filter(it -> it.getName().equals("farewell") && it.getParameterCount() == 0)
                 .anyMatch(it -> it.getDeclaringClass() != Conversation.class);
     }
 
-    private String requestLimit(String name) {
-        if (parameters.stream()
-                .noneMatch(it -> it.name().equals(name) && it.element() == int.class)) {
+    private String requestLimitMethod(String parameterName) {
+        if (serverParameters.stream()
+                .noneMatch(it -> it.name().equals(parameterName) && it.element() == int.class)) {
             throw new Ungeneratable(
                     "requestLimit names '%s', which is not an int parameter. Name one that is"
-                            .formatted(name));
+                            .formatted(parameterName));
         }
-        return method(
+        return overrideMethod(
                 "int maxRequestLength(Map<String, String> parameters)",
-                "PARAMETERS.with(parameters).one(\"%s\", Integer::parseInt)".formatted(name));
+                "PARAMETERS.with(parameters).one(\"%s\", Integer::parseInt)"
+                        .formatted(parameterName));
     }
 
-    private static String method(String signature, String result) {
-        return "@Override\npublic " + signature + " {\n    return " + result + ";\n}";
+    private static String overrideMethod(String signature, String returnExpression) {
+        return "@Override\npublic " + signature + " {\n    return " + returnExpression + ";\n}";
     }
 }

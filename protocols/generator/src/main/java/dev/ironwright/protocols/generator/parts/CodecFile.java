@@ -13,42 +13,47 @@ import java.util.stream.Collectors;
 final class CodecFile {
 
     /// The suffix of the methods that read and write any message.
-    private static final String ROOT = "AnyMessage";
+    private static final String ANY_MESSAGE_SUFFIX = "AnyMessage";
 
-    private final Messages messages;
-    private final String codec;
-    private final CodecValues values;
+    private final MessageTypes messageTypes;
+    private final String codecClassName;
+    private final CodecExpressions codecExpressions;
 
-    private final List<HostAdapterFile> adapters;
+    private final List<HostAdapterFile> hostAdapters;
 
-    /// @param adapters the adapters of the roles whose state is persisted
-    CodecFile(Layout layout, Messages messages, List<HostAdapterFile> adapters) {
-        this.messages = messages;
-        this.codec = name(layout);
-        this.values = new CodecValues(layout, messages, codec, ROOT);
-        this.adapters = adapters;
+    /// @param hostAdapters the adapters of the roles whose state is persisted
+    CodecFile(ProjectLayout layout, MessageTypes messageTypes, List<HostAdapterFile> hostAdapters) {
+        this.messageTypes = messageTypes;
+        this.codecClassName = className(layout);
+        this.codecExpressions =
+                new CodecExpressions(layout, messageTypes, codecClassName, ANY_MESSAGE_SUFFIX);
+        this.hostAdapters = hostAdapters;
     }
 
     /// Returns the suffix of the methods that serialize a role's state.
     static String stateMethodSuffix(Role role) {
-        return HostAdapterFile.SAVED + role.host();
+        return HostAdapterFile.SAVED_RECORD_NAME + role.host();
     }
 
-    static String name(Layout layout) {
-        return layout.model().protocol().name() + "Codec";
+    static String className(ProjectLayout layout) {
+        return layout.modelSource().protocol().name() + "Codec";
     }
 
-    String text() {
-        var members = new ArrayList<String>();
-        members.add(encodeMethod());
-        members.add(decodeMethod());
-        members.add(unionWriter(ROOT, messages.root(), cases()));
-        members.add(unionReader(ROOT, messages.root(), cases()));
-        adapters.forEach(adapter -> members.addAll(stateMethods(adapter)));
+    String classCode() {
+        var memberTexts = new ArrayList<String>();
+        memberTexts.add(encodeMethodCode());
+        memberTexts.add(decodeMethodCode());
+        memberTexts.add(
+                unionWriteMethod(
+                        ANY_MESSAGE_SUFFIX, messageTypes.rootInterfaceName(), messageTypes()));
+        memberTexts.add(
+                unionReadMethod(
+                        ANY_MESSAGE_SUFFIX, messageTypes.rootInterfaceName(), messageTypes()));
+        hostAdapters.forEach(adapter -> memberTexts.addAll(stateCodecMethods(adapter)));
         // Generating the methods of one type can add more types to the list.
-        for (int i = 0; i < values.methodSuffixes().size(); i++) {
-            var method = List.copyOf(values.methodSuffixes().entrySet()).get(i);
-            members.addAll(typeMethods(method.getKey(), method.getValue()));
+        for (int i = 0; i < codecExpressions.methodSuffixes().size(); i++) {
+            var typeAndSuffix = List.copyOf(codecExpressions.methodSuffixes().entrySet()).get(i);
+            memberTexts.addAll(typeCodecMethods(typeAndSuffix.getKey(), typeAndSuffix.getValue()));
         }
         return """
         /// Encodes each message as a one-byte type tag followed by its components in order.
@@ -63,20 +68,21 @@ final class CodecFile {
         }\
         """
                 .formatted(
-                        codec,
-                        codec,
-                        members.stream()
-                                .map(each -> Indent.allLines(4, each))
+                        codecClassName,
+                        codecClassName,
+                        memberTexts.stream()
+                                .map(memberText -> Indent.allLines(4, memberText))
                                 .collect(Collectors.joining("\n\n")));
     }
 
-    private List<Class<?>> cases() {
-        return messages.declaredRoot()
-                .map(root -> Unions.cases(root.type()))
-                .orElseGet(messages::records);
+    private List<Class<?>> messageTypes() {
+        return messageTypes
+                .declaredRootInterface()
+                .map(messageRoot -> CodecTypes.concreteSubtypes(messageRoot.type()))
+                .orElseGet(messageTypes::concreteTypes);
     }
 
-    private String encodeMethod() {
+    private String encodeMethodCode() {
         return """
         /// Encodes a message.
         public static byte[] encode(%s message) {
@@ -85,10 +91,10 @@ final class CodecFile {
             return to.bytes();
         }\
         """
-                .formatted(messages.root(), ROOT);
+                .formatted(messageTypes.rootInterfaceName(), ANY_MESSAGE_SUFFIX);
     }
 
-    private String decodeMethod() {
+    private String decodeMethodCode() {
         return """
         /// Decodes a message.
         public static %s decode(byte[] bytes) throws MalformedMessageException {
@@ -102,13 +108,14 @@ final class CodecFile {
             }
         }\
         """
-                .formatted(messages.root(), ROOT);
+                .formatted(messageTypes.rootInterfaceName(), ANY_MESSAGE_SUFFIX);
     }
 
-    private String unionWriter(String name, String type, List<Class<?>> subtypes) {
-        var entries = new ArrayList<String>();
+    private String unionWriteMethod(
+            String methodSuffix, String unionTypeName, List<Class<?>> subtypes) {
+        var switchCases = new ArrayList<String>();
         for (int tag = 0; tag < subtypes.size(); tag++) {
-            entries.add(writeCase(subtypes.get(tag), tag));
+            switchCases.add(writeCaseCode(subtypes.get(tag), tag));
         }
         return """
         private static void write%s(ByteWriter to, %s value) {
@@ -117,16 +124,19 @@ final class CodecFile {
             }
         }\
         """
-                .formatted(name, type, Indent.allLines(8, String.join("\n", entries)));
+                .formatted(
+                        methodSuffix,
+                        unionTypeName,
+                        Indent.allLines(8, String.join("\n", switchCases)));
     }
 
-    private String writeCase(Class<?> type, int tag) {
-        var typeName = values.shortName(type);
+    private String writeCaseCode(Class<?> type, int tag) {
+        var typeName = codecExpressions.shortClassName(type);
         if (type.isEnum()) {
             return "case %s it -> {\n    to.tag(%d);\n    to.constant(it);\n}"
                     .formatted(typeName, tag);
         }
-        var components = Unions.components(TypeToken.of(type));
+        var components = CodecTypes.components(TypeToken.of(type));
         if (components.isEmpty()) {
             return "case %s _ -> to.tag(%d);".formatted(typeName, tag);
         }
@@ -136,22 +146,25 @@ final class CodecFile {
         components.forEach(component ->
                 lines.add(
                         "    "
-                                + values.write(
-                                        "to", "it." + component.name() + "()", component.wire())
+                                + codecExpressions.writeStatement(
+                                        "to", "it." + component.name() + "()", component.encoding())
                                 + ";"));
         lines.add("}");
         return String.join("\n", lines);
     }
 
-    private String unionReader(String name, String type, List<Class<?>> subtypes) {
-        var entries = new ArrayList<String>();
+    private String unionReadMethod(
+            String methodSuffix, String unionTypeName, List<Class<?>> subtypes) {
+        var switchCases = new ArrayList<String>();
         for (int tag = 0; tag < subtypes.size(); tag++) {
-            var each = subtypes.get(tag);
-            var value =
-                    each.isEnum()
-                            ? "from.constant(" + values.shortName(each) + ".class)"
-                            : readRecordExpression(TypeToken.of(each));
-            entries.add("case %d -> %s;".formatted(tag, value));
+            var subtype = subtypes.get(tag);
+            var readExpression =
+                    subtype.isEnum()
+                            ? "from.constant("
+                                    + codecExpressions.shortClassName(subtype)
+                                    + ".class)"
+                            : readRecordExpression(TypeToken.of(subtype));
+            switchCases.add("case %d -> %s;".formatted(tag, readExpression));
         }
         return """
         private static %s read%s(ByteReader from) throws MalformedMessageException {
@@ -162,110 +175,142 @@ final class CodecFile {
             };
         }\
         """
-                .formatted(type, name, Indent.allLines(8, String.join("\n", entries)), type);
+                .formatted(
+                        unionTypeName,
+                        methodSuffix,
+                        Indent.allLines(8, String.join("\n", switchCases)),
+                        unionTypeName);
     }
 
-    private String readRecordExpression(TypeToken<?> record) {
-        var diamond = record.getRawType().getTypeParameters().length > 0 ? "<>" : "";
-        return Unions.components(record).stream()
-                .map(component -> values.read("from", component.wire()))
+    private String readRecordExpression(TypeToken<?> recordType) {
+        var diamond = recordType.getRawType().getTypeParameters().length > 0 ? "<>" : "";
+        return CodecTypes.components(recordType).stream()
+                .map(component -> codecExpressions.readExpression("from", component.encoding()))
                 .collect(
                         Collectors.joining(
                                 ", ",
-                                "new " + values.shortName(record.getRawType()) + diamond + "(",
+                                "new "
+                                        + codecExpressions.shortClassName(recordType.getRawType())
+                                        + diamond
+                                        + "(",
                                 ")"));
     }
 
     /// Generates the methods that write and read a host's persistent state.
-    private List<String> stateMethods(HostAdapterFile adapter) {
+    private List<String> stateCodecMethods(HostAdapterFile adapter) {
         var role = adapter.role();
-        var type = HostAdapterFile.name(role) + "." + HostAdapterFile.SAVED;
-        var state = TypeToken.of(role.state().type());
+        var savedStateTypeName =
+                HostAdapterFile.className(role) + "." + HostAdapterFile.SAVED_RECORD_NAME;
+        var stateType = TypeToken.of(role.state().type());
         var components =
                 role.hasFields()
-                        ? Unions.components(state)
+                        ? CodecTypes.components(stateType)
                         : List.of(
-                                new Unions.Component(
-                                        role.whole(), Encodings.of(state, role.host())));
+                                new CodecTypes.EncodedComponent(
+                                        role.whole(),
+                                        Encodings.encodingOf(stateType, role.host())));
         var writeStatements =
                 components.stream()
-                        .map(p -> values.write("to", "value." + p.name() + "()", p.wire()) + ";")
+                        .map(component ->
+                                codecExpressions.writeStatement(
+                                                "to",
+                                                "value." + component.name() + "()",
+                                                component.encoding())
+                                        + ";")
                         .collect(Collectors.toCollection(ArrayList::new));
         var readExpressions =
                 components.stream()
                         .map(component ->
                                 component.equals(components.getFirst())
-                                        ? values.read("from", component.wire())
+                                        ? codecExpressions.readExpression(
+                                                "from", component.encoding())
                                         : "from.hasMore() ? %s : initial.%s()"
                                                 .formatted(
-                                                        values.read("from", component.wire()),
+                                                        codecExpressions.readExpression(
+                                                                "from", component.encoding()),
                                                         component.name()))
                         .collect(Collectors.toCollection(ArrayList::new));
         if (!adapter.inboxMessageTypes().isEmpty()) {
             var receivedExpression = "value." + HostAdapterFile.receivedComponentName(role);
             writeStatements.add(
-                    "%s().write(to, %s::write%s);".formatted(receivedExpression, codec, ROOT));
+                    "%s().write(to, %s::write%s);"
+                            .formatted(receivedExpression, codecClassName, ANY_MESSAGE_SUFFIX));
             readExpressions.add(
-                    adapter.receivedClass()
-                            + ".Kept.read(from, %s::read%s)".formatted(codec, ROOT));
+                    adapter.receivedPacketsClassName()
+                            + ".Kept.read(from, %s::read%s)"
+                                    .formatted(codecClassName, ANY_MESSAGE_SUFFIX));
         }
         return List.of(
                 "static void write%s(ByteWriter to, %s value) %s"
-                        .formatted(stateMethodSuffix(role), type, Indent.braced(writeStatements)),
+                        .formatted(
+                                stateMethodSuffix(role),
+                                savedStateTypeName,
+                                Indent.braced(writeStatements)),
                 "static %s read%s(ByteReader from, %s initial) throws MalformedMessageException {\n    return new %s(%s);\n}"
                         .formatted(
-                                type,
+                                savedStateTypeName,
                                 stateMethodSuffix(role),
-                                type,
-                                type,
+                                savedStateTypeName,
+                                savedStateTypeName,
                                 String.join(", ", readExpressions)));
     }
 
-    private List<String> typeMethods(TypeToken<?> type, String name) {
+    private List<String> typeCodecMethods(TypeToken<?> type, String methodSuffix) {
         if (type.getRawType().isSealed()) {
-            var subtypes = Unions.cases(type.getRawType());
+            var subtypes = CodecTypes.concreteSubtypes(type.getRawType());
             return List.of(
-                    unionWriter(name, values.shortName(type.getRawType()), subtypes),
-                    unionReader(name, values.shortName(type.getRawType()), subtypes));
+                    unionWriteMethod(
+                            methodSuffix,
+                            codecExpressions.shortClassName(type.getRawType()),
+                            subtypes),
+                    unionReadMethod(
+                            methodSuffix,
+                            codecExpressions.shortClassName(type.getRawType()),
+                            subtypes));
         }
-        if (Unions.isExtended(type.getRawType())) {
-            return extendedRecordMethods(type, name);
+        if (CodecTypes.hasAddedComponent(type.getRawType())) {
+            return extendedRecordMethods(type, methodSuffix);
         }
-        var components = Unions.components(type);
+        var components = CodecTypes.components(type);
         var writeStatements =
                 components.isEmpty()
                         ? "    to.tag(0);"
                         : components.stream()
-                                .map(p ->
+                                .map(component ->
                                         "    "
-                                                + values.write(
-                                                        "to", "value." + p.name() + "()", p.wire())
+                                                + codecExpressions.writeStatement(
+                                                        "to",
+                                                        "value." + component.name() + "()",
+                                                        component.encoding())
                                                 + ";")
                                 .collect(Collectors.joining("\n"));
-        var writer =
+        var writeMethod =
                 "private static void write%s(ByteWriter to, %s value) {\n%s\n}"
-                        .formatted(name, values.genericTypeName(type), writeStatements);
-        var tagCheck =
+                        .formatted(
+                                methodSuffix,
+                                codecExpressions.genericTypeName(type),
+                                writeStatements);
+        var tagCheckCode =
                 components.isEmpty()
                         ? "    if (from.tag() != 0) {\n"
                                 + "        throw from.malformed(\"invalid encoding of "
-                                + name
+                                + methodSuffix
                                 + "\");\n    }\n"
                         : "";
-        var reader =
+        var readMethodCode =
                 "private static %s read%s(ByteReader from) throws MalformedMessageException {\n%s    return %s;\n}"
                         .formatted(
-                                values.genericTypeName(type),
-                                name,
-                                tagCheck,
+                                codecExpressions.genericTypeName(type),
+                                methodSuffix,
+                                tagCheckCode,
                                 readRecordExpression(type));
-        return List.of(writer, reader);
+        return List.of(writeMethod, readMethodCode);
     }
 
     /// Generates the write and read methods of a record whose last component is omitted from
     /// the encoding while it is empty.
-    private List<String> extendedRecordMethods(TypeToken<?> type, String name) {
-        var components = Unions.components(type);
+    private List<String> extendedRecordMethods(TypeToken<?> type, String methodSuffix) {
+        var components = CodecTypes.components(type);
         var writeStatements = new ArrayList<String>();
         var readExpressions = new ArrayList<String>();
         writeStatements.add(
@@ -273,21 +318,24 @@ final class CodecFile {
                         .formatted(components.getLast().name()));
         for (var component : components) {
             writeStatements.add(
-                    values.write("to", "value." + component.name() + "()", component.wire()) + ";");
-            readExpressions.add(values.read("from", component.wire()));
+                    codecExpressions.writeStatement(
+                                    "to", "value." + component.name() + "()", component.encoding())
+                            + ";");
+            readExpressions.add(codecExpressions.readExpression("from", component.encoding()));
         }
         writeStatements.add("if (extended) " + writeStatements.removeLast());
         readExpressions.add(
                 "extended ? from.nonEmpty(%s) : Map.of()".formatted(readExpressions.removeLast()));
-        var text = values.genericTypeName(type);
-        var reader =
+        var typeName = codecExpressions.genericTypeName(type);
+        var readMethodCode =
                 List.of(
                         "boolean extended = from.extended();",
-                        "return new %s(%s);".formatted(text, String.join(", ", readExpressions)));
+                        "return new %s(%s);"
+                                .formatted(typeName, String.join(", ", readExpressions)));
         return List.of(
                 "private static void write%s(ByteWriter to, %s value) %s"
-                        .formatted(name, text, Indent.braced(writeStatements)),
+                        .formatted(methodSuffix, typeName, Indent.braced(writeStatements)),
                 "private static %s read%s(ByteReader from) throws MalformedMessageException %s"
-                        .formatted(text, name, Indent.braced(reader)));
+                        .formatted(typeName, methodSuffix, Indent.braced(readMethodCode)));
     }
 }

@@ -4,26 +4,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Writes the generated project's test of its codec.
-record CodecTestFile(Layout layout, Messages messages) {
+record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
 
-    String name() {
-        return CodecFile.name(layout) + "Test";
+    String className() {
+        return CodecFile.className(layout) + "Test";
     }
 
-    String text() {
-        var samples = new SampleValues(layout);
-        var values =
-                messages.records().stream()
-                        .flatMap(message -> samples.of(message).stream())
+    String classCode() {
+        var sampleValues = new SampleValues(layout);
+        var sampleMessagesCode =
+                messageTypes.concreteTypes().stream()
+                        .flatMap(
+                                messageType -> sampleValues.sampleExpressions(messageType).stream())
                         .collect(Collectors.joining(",\n                    "));
-        return BODY.replace("@Test@", name())
-                .replace("@Codec@", CodecFile.name(layout))
-                .replace("@Root@", messages.root())
-                .replace("@values@", values);
+        return CLASS_TEMPLATE
+                .replace("@Test@", className())
+                .replace("@Codec@", CodecFile.className(layout))
+                .replace("@Root@", messageTypes.rootInterfaceName())
+                .replace("@values@", sampleMessagesCode);
     }
 
     /// The JDK and JUnit classes that the test may import, by simple name.
-    static final Map<String, String> IMPORTS =
+    static final Map<String, String> IMPORTS_BY_SIMPLE_NAME =
             Map.ofEntries(
                     Map.entry("Arrays", "java.util.Arrays"),
                     Map.entry("List", "java.util.List"),
@@ -38,8 +40,8 @@ record CodecTestFile(Layout layout, Messages messages) {
                     Map.entry("MethodSource", "org.junit.jupiter.params.provider.MethodSource"));
 
     /// Returns the complete source file, including its imports.
-    String withImports(Imports imports, String headerComment) {
-        return imports.file(name(), headerComment, text())
+    String fileTextWithImports(ImportResolver imports, String headerComment) {
+        return imports.fileWithImports(className(), headerComment, classCode())
                 .replaceFirst(
                         "\n\n(?=import|///)",
                         """
@@ -53,7 +55,7 @@ record CodecTestFile(Layout layout, Messages messages) {
                         """);
     }
 
-    private static final String BODY =
+    private static final String CLASS_TEMPLATE =
             """
             /// Tests that messages round-trip through the codec and that malformed input is rejected.
             class @Test@ {

@@ -17,7 +17,7 @@ import java.util.Optional;
 final class Encodings {
 
     /// The types for which `ByteReader` and `ByteWriter` have methods.
-    private static final Map<Class<?>, Encoding.Primitive> PRIMITIVES =
+    private static final Map<Class<?>, Encoding.Primitive> PRIMITIVE_ENCODINGS =
             Map.ofEntries(
                     Map.entry(boolean.class, new Encoding.Primitive("bool", 1)),
                     Map.entry(Boolean.class, new Encoding.Primitive("bool", 1)),
@@ -40,22 +40,25 @@ final class Encodings {
 
     /// Returns the encoding of a type.
     ///
-    /// @param location the component that has the type, for error messages
-    static Encoding of(TypeToken<?> type, String location) {
+    /// @param componentName the component that has the type, for error messages
+    static Encoding encodingOf(TypeToken<?> type, String componentName) {
         var rawType = type.getRawType();
-        var primitive = PRIMITIVES.get(rawType);
-        if (primitive != null) {
-            return primitive;
+        var primitiveEncoding = PRIMITIVE_ENCODINGS.get(rawType);
+        if (primitiveEncoding != null) {
+            return primitiveEncoding;
         }
         if (rawType == Optional.class) {
-            return new Encoding.OptionalValue(argument(type, 0, location));
+            return new Encoding.OptionalValue(typeArgumentEncoding(type, 0, componentName));
         }
         if (Collection.class.isAssignableFrom(rawType)) {
-            return new Encoding.CollectionValue(rawType, argument(type, 0, location));
+            return new Encoding.CollectionValue(
+                    rawType, typeArgumentEncoding(type, 0, componentName));
         }
         if (Map.class.isAssignableFrom(rawType)) {
             return new Encoding.MapValue(
-                    rawType, argument(type, 0, location), argument(type, 1, location));
+                    rawType,
+                    typeArgumentEncoding(type, 0, componentName),
+                    typeArgumentEncoding(type, 1, componentName));
         }
         if (rawType.isEnum()) {
             return new Encoding.EnumValue(rawType);
@@ -67,7 +70,7 @@ final class Encodings {
             return new Encoding.SelfSerializing(rawType);
         }
         throw new Ungeneratable(
-                "cannot serialize %s of type %s;".formatted(location, type)
+                "cannot serialize %s of type %s;".formatted(componentName, type)
                         + " use numbers, strings, enums, host IDs, records, sealed interfaces"
                         + " or collections of them");
     }
@@ -81,21 +84,29 @@ final class Encodings {
     }
 
     private static boolean declaresMethod(
-            Class<?> type, boolean isStatic, String name, Class<?> result, Class<?>... parameters) {
+            Class<?> type,
+            boolean isStatic,
+            String methodName,
+            Class<?> returnType,
+            Class<?>... parameterTypes) {
         return Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> method.getName().equals(name))
-                .filter(method -> method.getReturnType() == result)
+                .filter(method -> method.getName().equals(methodName))
+                .filter(method -> method.getReturnType() == returnType)
                 .filter(method -> Modifier.isStatic(method.getModifiers()) == isStatic)
-                .anyMatch(method -> Arrays.equals(method.getParameterTypes(), parameters));
+                .anyMatch(method -> Arrays.equals(method.getParameterTypes(), parameterTypes));
     }
 
-    private static Encoding argument(TypeToken<?> type, int index, String location) {
-        return type.getType() instanceof ParameterizedType generic
-                ? of(argument(type, generic.getActualTypeArguments()[index]), location)
-                : of(TypeToken.of(Object.class), location);
+    private static Encoding typeArgumentEncoding(
+            TypeToken<?> type, int argumentIndex, String componentName) {
+        return type.getType() instanceof ParameterizedType parameterizedType
+                ? encodingOf(
+                        resolveTypeArgument(
+                                type, parameterizedType.getActualTypeArguments()[argumentIndex]),
+                        componentName)
+                : encodingOf(TypeToken.of(Object.class), componentName);
     }
 
-    private static TypeToken<?> argument(TypeToken<?> type, Type argument) {
-        return TypeToken.of(type.resolveType(argument).getType());
+    private static TypeToken<?> resolveTypeArgument(TypeToken<?> type, Type typeArgument) {
+        return TypeToken.of(type.resolveType(typeArgument).getType());
     }
 }

@@ -24,26 +24,30 @@ import java.util.stream.Collectors;
 /// Generates the adapter between a host class and the server runtime. The adapter dispatches
 /// packets, tries the other actions and serializes the state.
 record HostAdapterFile(
-        Layout layout, Messages messages, HostCode code, Instance instance, TypeNames types) {
+        ProjectLayout layout,
+        MessageTypes messageTypes,
+        HostCode hostCode,
+        Instance instance,
+        TypeNames typeNames) {
 
-    static String name(Role role) {
+    static String className(Role role) {
         return "Running" + role.host();
     }
 
     /// The name of the nested record that holds the persistent state.
-    static final String SAVED = "Saved";
+    static final String SAVED_RECORD_NAME = "Saved";
 
-    String text() {
-        var members = new ArrayList<String>();
-        members.add(fields());
-        members.add(savedRecord());
-        members.add(initialConstructor());
-        members.add(restoringConstructor());
-        members.add(receiveMethod());
-        members.add(tryAllMethod());
-        members.add(accessorMethods());
-        members.add(codecMethods());
-        ReplicaViewText.of(this).ifPresent(members::add);
+    String classCode() {
+        var memberTexts = new ArrayList<String>();
+        memberTexts.add(fieldDeclarations());
+        memberTexts.add(savedStateRecordCode());
+        memberTexts.add(initialStateConstructor());
+        memberTexts.add(restoringConstructor());
+        memberTexts.add(receiveMethodCode());
+        memberTexts.add(tryAllMethodCode());
+        memberTexts.add(accessorMethods());
+        memberTexts.add(codecMethods());
+        ReplicaViewText.membersCodeFor(this).ifPresent(memberTexts::add);
         return """
         /// Adapts [%s] to the server runtime.
         final class %s extends %s<%s, %s.%s> {
@@ -53,30 +57,31 @@ record HostAdapterFile(
         """
                 .formatted(
                         role().host(),
-                        name(role()),
-                        types.runtime("AbstractHost"),
-                        root(),
-                        name(role()),
-                        SAVED,
-                        members.stream()
-                                .map(each -> Indent.allLines(4, each))
+                        className(role()),
+                        typeNames.runtime("AbstractHost"),
+                        messageTypeName(),
+                        className(role()),
+                        SAVED_RECORD_NAME,
+                        memberTexts.stream()
+                                .map(memberText -> Indent.allLines(4, memberText))
                                 .collect(Collectors.joining("\n\n"))
-                                .replace("Bounds bounds", boundsType() + " bounds"));
+                                .replace("Bounds bounds", boundsTypeName() + " bounds"));
     }
 
-    private String fields() {
-        var receivedField =
+    private String fieldDeclarations() {
+        var receivedPacketsField =
                 inboxMessageTypes().isEmpty()
                         ? ""
-                        : "\nprivate final %s<%s> received;".formatted(receivedClass(), root());
+                        : "\nprivate final %s<%s> received;"
+                                .formatted(receivedPacketsClassName(), messageTypeName());
         return "private final Local at;\nprivate final Bounds bounds;\nprivate final %s host;%s"
-                .formatted(role().host(), receivedField);
+                .formatted(role().host(), receivedPacketsField);
     }
 
     /// Returns the message types that `ReadInbox` actions read.
     List<Class<?>> inboxMessageTypes() {
-        return code.actions().stream()
-                .map(this::type)
+        return hostCode.actions().stream()
+                .map(this::actionTypeOf)
                 .filter(action -> ReadInbox.class.isAssignableFrom(action.record()))
                 .<Class<?>>map(action -> action.message().orElseThrow())
                 .distinct()
@@ -90,52 +95,59 @@ record HostAdapterFile(
     }
 
     /// Returns the name of the support class that stores received packets.
-    String receivedClass() {
-        return types.runtime("Received");
+    String receivedPacketsClassName() {
+        return typeNames.runtime("Received");
     }
 
     Role role() {
-        return code.role();
+        return hostCode.role();
     }
 
-    private String boundsType() {
-        return layout.model().bounds();
+    private String boundsTypeName() {
+        return layout.modelSource().bounds();
     }
 
-    private String root() {
-        return messages.isEmpty() ? types.runtime("Message") : messages.root();
+    private String messageTypeName() {
+        return messageTypes.isEmpty()
+                ? typeNames.runtime("Message")
+                : messageTypes.rootInterfaceName();
     }
 
-    private String savedRecord() {
-        var components = new ArrayList<String>();
+    private String savedStateRecordCode() {
+        var componentDeclarations = new ArrayList<String>();
         if (role().hasFields()) {
-            for (var each : Records.components(role().state().type())) {
-                var type = codecValues().genericTypeName(TypeToken.of(each.getGenericType()));
-                components.add(type + " " + each.getName());
+            for (var component : Records.components(role().state().type())) {
+                var typeName =
+                        codecExpressions()
+                                .genericTypeName(TypeToken.of(component.getGenericType()));
+                componentDeclarations.add(typeName + " " + component.getName());
             }
         } else {
-            components.add(role().state().name() + " " + role().whole());
+            componentDeclarations.add(role().state().name() + " " + role().whole());
         }
         if (!inboxMessageTypes().isEmpty()) {
-            components.add(
+            componentDeclarations.add(
                     "%s.Kept<%s> %s"
-                            .formatted(receivedClass(), root(), receivedComponentName(role())));
+                            .formatted(
+                                    receivedPacketsClassName(),
+                                    messageTypeName(),
+                                    receivedComponentName(role())));
         }
         return "/// The host's persistent state.\nrecord %s(%s) {}"
-                .formatted(SAVED, String.join(", ", components));
+                .formatted(SAVED_RECORD_NAME, String.join(", ", componentDeclarations));
     }
 
-    /// Returns a [CodecValues] that formats the names of model types for use outside the
+    /// Returns a [CodecExpressions] that formats the names of model types for use outside the
     /// generated host classes.
-    private CodecValues codecValues() {
-        return new CodecValues(layout, messages, CodecFile.name(layout), "");
+    private CodecExpressions codecExpressions() {
+        return new CodecExpressions(layout, messageTypes, CodecFile.className(layout), "");
     }
 
-    private String initialConstructor() {
+    private String initialStateConstructor() {
         var arguments =
-                code.start().parameters().stream()
+                hostCode.start().parameters().stream()
                         .map(StartText.Given::type)
-                        .map(this::argumentFor)
+                        .map(this::argumentForType)
                         .collect(Collectors.joining(", "));
         return """
         /// Creates a host in its initial state.
@@ -147,36 +159,37 @@ record HostAdapterFile(
         }\
         """
                 .formatted(
-                        name(role()),
+                        className(role()),
                         role().host(),
-                        code.start().name(),
+                        hostCode.start().name(),
                         arguments,
-                        inboxMessageTypes().isEmpty() ? "" : receivedInitializer("at.self()"));
+                        inboxMessageTypes().isEmpty() ? "" : receivedFieldInitializer("at.self()"));
     }
 
-    private String receivedInitializer(String arguments) {
-        return "\n    this.received = new %s<>(%s);".formatted(receivedClass(), arguments);
+    private String receivedFieldInitializer(String arguments) {
+        return "\n    this.received = new %s<>(%s);"
+                .formatted(receivedPacketsClassName(), arguments);
     }
 
-    private String argumentFor(String type) {
-        if (type.equals("Local")) {
+    private String argumentForType(String typeName) {
+        if (typeName.equals("Local")) {
             return "at";
         }
-        if (type.equals(types.runtime("Outbox"))) {
+        if (typeName.equals(typeNames.runtime("Outbox"))) {
             return "out";
         }
-        return type.equals(types.runtime("Choice")) ? "choice" : "bounds";
+        return typeName.equals(typeNames.runtime("Choice")) ? "choice" : "bounds";
     }
 
     private String restoringConstructor() {
         var arguments = new ArrayList<>(List.of("at"));
-        if (code.sends()) {
+        if (hostCode.sends()) {
             arguments.add("out");
         }
-        if (role().looksAtBounds(boundsType())) {
+        if (role().looksAtBounds(boundsTypeName())) {
             arguments.add("bounds");
         }
-        role().fields().forEach(field -> arguments.add("saved." + field + "()"));
+        role().fields().forEach(fieldName -> arguments.add("saved." + fieldName + "()"));
         return """
         /// Restores a host from a snapshot.
         %s(Local at, Bounds bounds, %s from) throws %s {
@@ -189,35 +202,35 @@ record HostAdapterFile(
         }\
         """
                 .formatted(
-                        name(role()),
-                        types.runtime("ByteReader"),
-                        types.runtime("MalformedMessageException"),
-                        CodecFile.name(layout),
+                        className(role()),
+                        typeNames.runtime("ByteReader"),
+                        typeNames.runtime("MalformedMessageException"),
+                        CodecFile.className(layout),
                         CodecFile.stateMethodSuffix(role()),
-                        name(role()),
+                        className(role()),
                         role().host(),
                         String.join(", ", arguments),
                         inboxMessageTypes().isEmpty()
                                 ? ""
-                                : receivedInitializer(
+                                : receivedFieldInitializer(
                                         "at.self(), saved.%s()"
                                                 .formatted(receivedComponentName(role()))));
     }
 
-    private String receiveMethod() {
-        var cases = new ArrayList<String>();
-        for (var message : messages.records()) {
-            var calls = receiveCalls(message);
-            if (!calls.isEmpty()) {
-                cases.add(
+    private String receiveMethodCode() {
+        var switchCases = new ArrayList<String>();
+        for (var messageType : messageTypes.concreteTypes()) {
+            var actionCalls = receiveCalls(messageType);
+            if (!actionCalls.isEmpty()) {
+                switchCases.add(
                         "case %s it -> %s;"
                                 .formatted(
-                                        codecValues().shortName(message),
-                                        String.join(" || ", calls)));
+                                        codecExpressions().shortClassName(messageType),
+                                        String.join(" || ", actionCalls)));
             }
         }
-        if (cases.size() < messages.records().size() || cases.isEmpty()) {
-            cases.add("default -> false;");
+        if (switchCases.size() < messageTypes.concreteTypes().size() || switchCases.isEmpty()) {
+            switchCases.add("default -> false;");
         }
         return """
         @Override
@@ -228,25 +241,26 @@ record HostAdapterFile(
         }\
         """
                 .formatted(
-                        types.runtime("HostId"),
-                        root(),
-                        storeReceivedPacket(),
-                        Indent.allLines(8, String.join("\n", cases)),
+                        typeNames.runtime("HostId"),
+                        messageTypeName(),
+                        storeReceivedPacketCode(),
+                        Indent.allLines(8, String.join("\n", switchCases)),
                         inboxMessageTypes().isEmpty() ? "" : " || isRead");
     }
 
     /// Generates the statements that store a received packet in the host's inbox. A packet is
     /// stored only if some `ReadInbox` action reads its message type.
-    private String storeReceivedPacket() {
+    private String storeReceivedPacketCode() {
         if (inboxMessageTypes().isEmpty()) {
             return "";
         }
-        var isRead =
+        var isReadCondition =
                 inboxMessageTypes().stream()
-                        .map(type ->
-                                type.getSimpleName().equals(root())
+                        .map(messageType ->
+                                messageType.getSimpleName().equals(messageTypeName())
                                         ? "true"
-                                        : "message instanceof " + codecValues().shortName(type))
+                                        : "message instanceof "
+                                                + codecExpressions().shortClassName(messageType))
                         .collect(Collectors.joining(" || "));
         return """
             var isRead = %s;
@@ -254,55 +268,60 @@ record HostAdapterFile(
                 received.add(packet(source, message));
             }
         """
-                .formatted(isRead);
+                .formatted(isReadCondition);
     }
 
     /// Generates a call of each `Receive` action that accepts the message type.
-    private List<String> receiveCalls(Class<?> message) {
-        return code.actions().stream()
-                .filter(action -> Receive.class.isAssignableFrom(type(action).record()))
-                .filter(action -> type(action).message().orElseThrow().isAssignableFrom(message))
+    private List<String> receiveCalls(Class<?> messageType) {
+        return hostCode.actions().stream()
+                .filter(action -> Receive.class.isAssignableFrom(actionTypeOf(action).record()))
+                .filter(action ->
+                        actionTypeOf(action).message().orElseThrow().isAssignableFrom(messageType))
                 .map(action ->
-                        actionLoops().callUntilAccepted(action, type(action), "packet(source, it)"))
+                        actionCallGenerator()
+                                .callUntilAccepted(
+                                        action, actionTypeOf(action), "packet(source, it)"))
                 .toList();
     }
 
-    private ActionLoops actionLoops() {
-        return new ActionLoops(layout, instance, types);
+    private ActionCallGenerator actionCallGenerator() {
+        return new ActionCallGenerator(layout, instance, typeNames);
     }
 
-    private ActionType type(ActionText action) {
+    private ActionType actionTypeOf(ActionText action) {
         return instance.model().action(action.action()).orElseThrow();
     }
 
-    private String tryAllMethod() {
-        var calls =
-                code.actions().stream()
-                        .filter(action -> !Receive.class.isAssignableFrom(type(action).record()))
-                        .map(this::tryAction)
+    private String tryAllMethodCode() {
+        var actionCalls =
+                hostCode.actions().stream()
+                        .filter(action ->
+                                !Receive.class.isAssignableFrom(actionTypeOf(action).record()))
+                        .map(this::tryActionCode)
                         .toList();
         return "@Override\nprotected void tryAll() "
-                + (calls.isEmpty() ? "{}" : Indent.braced(calls));
+                + (actionCalls.isEmpty() ? "{}" : Indent.braced(actionCalls));
     }
 
-    private String tryAction(ActionText action) {
+    private String tryActionCode(ActionText action) {
         var inboxArgument =
-                Optional.of(type(action))
-                        .filter(each -> ReadInbox.class.isAssignableFrom(each.record()))
+                Optional.of(actionTypeOf(action))
+                        .filter(actionType -> ReadInbox.class.isAssignableFrom(actionType.record()))
                         .flatMap(ActionType::message)
-                        .map(type ->
+                        .map(messageType ->
                                 "received.inbox(%s.class)"
-                                        .formatted(codecValues().shortName(type)));
-        return actionLoops().callForAllValues(action, type(action), inboxArgument);
+                                        .formatted(codecExpressions().shortClassName(messageType)));
+        return actionCallGenerator().callForAllValues(action, actionTypeOf(action), inboxArgument);
     }
 
     private String accessorMethods() {
-        var values =
+        var stateExpressions =
                 role().fields().stream()
-                        .map(field -> "host." + HostFile.accessor(code, field) + "()")
+                        .map(fieldName ->
+                                "host." + HostFile.accessorName(hostCode, fieldName) + "()")
                         .collect(Collectors.toCollection(ArrayList::new));
         if (!inboxMessageTypes().isEmpty()) {
-            values.add("received.kept()");
+            stateExpressions.add("received.kept()");
         }
         return """
         @Override
@@ -315,7 +334,8 @@ record HostAdapterFile(
             return new %s(%s);
         }\
         """
-                .formatted(SAVED, SAVED, String.join(", ", values));
+                .formatted(
+                        SAVED_RECORD_NAME, SAVED_RECORD_NAME, String.join(", ", stateExpressions));
     }
 
     private String codecMethods() {
@@ -335,12 +355,14 @@ record HostAdapterFile(
             return @Codec@.encode((@Root@) message);
         }\
         """
-                .replace("@ByteWriter@", types.runtime("ByteWriter"))
-                .replace("@MalformedMessageException@", types.runtime("MalformedMessageException"))
-                .replace("@Message@", types.runtime("Message"))
-                .replace("@Saved@", SAVED)
-                .replace("@Codec@", CodecFile.name(layout))
-                .replace("@Root@", root())
+                .replace("@ByteWriter@", typeNames.runtime("ByteWriter"))
+                .replace(
+                        "@MalformedMessageException@",
+                        typeNames.runtime("MalformedMessageException"))
+                .replace("@Message@", typeNames.runtime("Message"))
+                .replace("@Saved@", SAVED_RECORD_NAME)
+                .replace("@Codec@", CodecFile.className(layout))
+                .replace("@Root@", messageTypeName())
                 .replace("@of@", CodecFile.stateMethodSuffix(role()));
     }
 }

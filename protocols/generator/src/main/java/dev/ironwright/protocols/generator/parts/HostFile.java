@@ -21,67 +21,69 @@ import java.util.stream.Stream;
 /// Generates a host class, with a field per state component and a method per action.
 final class HostFile {
 
-    private static final int FORMAT_WIDTH = 60;
+    private static final int MAX_FORMAT_LITERAL_LENGTH = 60;
 
-    private final Layout layout;
+    private final ProjectLayout layout;
     private final HostCode hostCode;
     private final Role role;
-    private final TypeNames types;
-    private final List<Field> fields;
+    private final TypeNames typeNames;
+    private final List<GeneratedField> stateFields;
 
-    HostFile(Layout layout, HostCode hostCode, TypeNames types) {
+    HostFile(ProjectLayout layout, HostCode hostCode, TypeNames typeNames) {
         this.layout = layout;
         this.hostCode = hostCode;
         this.role = hostCode.role();
-        this.types = types.inside(role);
-        this.fields =
+        this.typeNames = typeNames.inside(role);
+        this.stateFields =
                 role.hasFields()
-                        ? role.state().components().stream().map(this::field).toList()
-                        : List.of(new Field(role.state().name(), role.whole(), List.of()));
+                        ? role.state().components().stream().map(this::fieldFor).toList()
+                        : List.of(new GeneratedField(role.state().name(), role.whole(), List.of()));
     }
 
     /// A field of the generated host class, with its doc comment.
-    private record Field(String type, String name, List<String> doc) {}
+    private record GeneratedField(String typeName, String name, List<String> docLines) {}
 
-    private Field field(Parameter component) {
+    private GeneratedField fieldFor(Parameter component) {
         var name = component.getNameAsString();
-        var type = Edits.apply(role.state().text(), component.getType(), types);
-        return new Field(type, name, role.state().doc().parameter(name).sentence().comment());
+        var typeName = Edits.apply(role.state().text(), component.getType(), typeNames);
+        return new GeneratedField(
+                typeName, name, role.state().doc().parameter(name).sentence().comment());
     }
 
     /// Returns the source of the class.
     ///
-    /// @param state the declaration of the state record, or "" if it is not needed
+    /// @param stateRecordCode the declaration of the state record, or "" if it is not needed
     /// @param copiedMembers the members copied from the state record
-    String text(String state, List<String> copiedMembers) {
-        var members = new ArrayList<String>();
-        members.addAll(hostCode.constants());
-        members.addAll(copiedMembers);
-        members.add(fieldDeclarations());
-        members.add(constructor());
+    String classCode(String stateRecordCode, List<String> copiedMembers) {
+        var memberTexts = new ArrayList<String>();
+        memberTexts.addAll(hostCode.constants());
+        memberTexts.addAll(copiedMembers);
+        memberTexts.add(fieldDeclarations());
+        memberTexts.add(constructorCode());
         if (hostCode.start().takesState() && role.hasFields()) {
-            members.add(stateConstructor());
+            memberTexts.add(stateConstructor());
         }
-        members.add(hostCode.start().text());
+        memberTexts.add(hostCode.start().text());
         for (var action : hostCode.actions()) {
-            members.add(action.text());
+            memberTexts.add(action.text());
             if (!action.rule().isEmpty()) {
-                members.add(action.rule());
+                memberTexts.add(action.rule());
             }
         }
-        members.addAll(hostCode.helpers());
-        var conversion = new StateConversion(hostCode, types, layout.model().bounds());
-        members.addAll(conversion.outcomeMethods());
+        memberTexts.addAll(hostCode.helpers());
+        var stateConversion =
+                new StateConversion(hostCode, typeNames, layout.modelSource().bounds());
+        memberTexts.addAll(stateConversion.outcomeHandlingMethods());
         if (role.hasFields()) {
-            members.addAll(conversion.stateMethods());
+            memberTexts.addAll(stateConversion.stateConversionMethods());
         }
-        if (!state.isEmpty()) {
-            members.add(state);
+        if (!stateRecordCode.isEmpty()) {
+            memberTexts.add(stateRecordCode);
         }
-        members.addAll(accessors());
-        members.add(toStringMethod());
+        memberTexts.addAll(accessorMethods());
+        memberTexts.add(toStringMethod());
         return classHeader()
-                + members.stream()
+                + memberTexts.stream()
                         .map(member -> Indent.allLines(4, member))
                         .collect(Collectors.joining("\n\n", "\n", "\n}"));
     }
@@ -93,110 +95,116 @@ final class HostFile {
 
     /// Returns the generated constructor's parameters other than the state: the `Local` and,
     /// if needed, the `Outbox` and the bounds.
-    private List<Field> dependencies() {
-        var dependencyFields = new ArrayList<Field>();
-        dependencyFields.add(new Field("Local", role.at(), List.of()));
+    private List<GeneratedField> dependencyFields() {
+        var dependencyFields = new ArrayList<GeneratedField>();
+        dependencyFields.add(new GeneratedField("Local", role.at(), List.of()));
         if (hostCode.sends()) {
-            dependencyFields.add(new Field(types.runtime("Outbox"), role.out(), List.of()));
+            dependencyFields.add(
+                    new GeneratedField(typeNames.runtime("Outbox"), role.out(), List.of()));
         }
-        if (role.looksAtBounds(layout.model().bounds())) {
-            dependencyFields.add(new Field(layout.model().bounds(), role.bounds(), List.of()));
+        if (role.looksAtBounds(layout.modelSource().bounds())) {
+            dependencyFields.add(
+                    new GeneratedField(layout.modelSource().bounds(), role.bounds(), List.of()));
         }
         return dependencyFields;
     }
 
     private String fieldDeclarations() {
         var lines = new ArrayList<String>();
-        for (var field : dependencies()) {
-            lines.add("private final %s %s;".formatted(field.type(), field.name()));
+        for (var field : dependencyFields()) {
+            lines.add("private final %s %s;".formatted(field.typeName(), field.name()));
         }
-        var hasFieldDocs = fields.stream().anyMatch(field -> !field.doc().isEmpty());
+        var hasFieldDocs = stateFields.stream().anyMatch(field -> !field.docLines().isEmpty());
         lines.add("");
-        for (var field : fields) {
+        for (var field : stateFields) {
             if (hasFieldDocs && !lines.getLast().isEmpty()) {
                 lines.add("");
             }
-            lines.addAll(field.doc());
-            var modifiers = isAssigned(field) ? "private" : "private final";
-            lines.add("%s %s %s;".formatted(modifiers, field.type(), field.name()));
+            lines.addAll(field.docLines());
+            var modifiers = isReassigned(field) ? "private" : "private final";
+            lines.add("%s %s %s;".formatted(modifiers, field.typeName(), field.name()));
         }
         return String.join("\n", lines).stripTrailing();
     }
 
     /// Returns whether the field is assigned outside the constructor.
-    private boolean isAssigned(Field field) {
+    private boolean isReassigned(GeneratedField field) {
         return !role.hasFields()
                 || hostCode.replacesState()
                 || hostCode.assigned().contains(field.name());
     }
 
-    private String constructor() {
-        var constructorFields = new ArrayList<>(dependencies());
-        constructorFields.addAll(fields);
-        var copies = Copies.of(role.state()).orElse(Copies.NONE);
+    private String constructorCode() {
+        var constructorFields = new ArrayList<>(dependencyFields());
+        constructorFields.addAll(stateFields);
+        var defensiveCopies = Copies.of(role.state()).orElse(Copies.NONE);
         var assignments =
                 constructorFields.stream()
-                        .map(Field::name)
-                        .map(name -> "this.%s = %s;".formatted(name, copies.of(name, name)))
+                        .map(GeneratedField::name)
+                        .map(name ->
+                                "this.%s = %s;".formatted(name, defensiveCopies.of(name, name)))
                         .toList();
         return ("/// Restores a host to the given state. [#%s] creates one in its initial"
                         + " state.\npublic %s(%s) %s")
                 .formatted(
                         hostCode.start().name(),
                         role.host(),
-                        parameters(constructorFields),
+                        parameterList(constructorFields),
                         Indent.braced(assignments));
     }
 
-    private static String parameters(List<Field> fields) {
+    private static String parameterList(List<GeneratedField> fields) {
         return fields.stream()
-                .map(field -> field.type() + " " + field.name())
+                .map(field -> field.typeName() + " " + field.name())
                 .collect(Collectors.joining(", "));
     }
 
     /// Generates the private constructor that takes the state as a record.
     private String stateConstructor() {
-        var name = Names.pick(names(dependencies()), "state", "whole");
-        var arguments = new ArrayList<>(dependencies().stream().map(Field::name).toList());
-        fields.forEach(field -> arguments.add(name + "." + field.name() + "()"));
+        var stateParameterName = Names.pick(fieldNames(dependencyFields()), "state", "whole");
+        var arguments =
+                new ArrayList<>(dependencyFields().stream().map(GeneratedField::name).toList());
+        stateFields.forEach(field -> arguments.add(stateParameterName + "." + field.name() + "()"));
         return "private %s(%s, %s %s) {\n    this(%s);\n}"
                 .formatted(
                         role.host(),
-                        parameters(dependencies()),
+                        parameterList(dependencyFields()),
                         role.stateType(),
-                        name,
+                        stateParameterName,
                         String.join(", ", arguments));
     }
 
-    private static Set<String> names(List<Field> fields) {
-        return fields.stream().map(Field::name).collect(Collectors.toSet());
+    private static Set<String> fieldNames(List<GeneratedField> fields) {
+        return fields.stream().map(GeneratedField::name).collect(Collectors.toSet());
     }
 
-    private List<String> accessors() {
-        return fields.stream()
+    private List<String> accessorMethods() {
+        return stateFields.stream()
                 .map(field ->
                         "public %s %s() {\n    return %s;\n}"
                                 .formatted(
-                                        field.type(),
-                                        accessor(hostCode, field.name()),
+                                        field.typeName(),
+                                        accessorName(hostCode, field.name()),
                                         field.name()))
                 .toList();
     }
 
     /// Returns the name of a field's accessor, avoiding the names of action methods.
-    static String accessor(HostCode hostCode, String field) {
+    static String accessorName(HostCode hostCode, String fieldName) {
         var usedNames = new HashSet<String>();
         hostCode.actions().forEach(action -> usedNames.add(action.name()));
         usedNames.add(hostCode.start().name());
-        return Names.pick(usedNames, field, field + "Now");
+        return Names.pick(usedNames, fieldName, fieldName + "Now");
     }
 
     private String toStringMethod() {
-        var values =
-                Stream.concat(Stream.of(role.at() + ".self()"), fields.stream().map(Field::name))
+        var formatArguments =
+                Stream.concat(
+                                Stream.of(role.at() + ".self()"),
+                                stateFields.stream().map(GeneratedField::name))
                         .collect(Collectors.joining(", "));
         return "@Override\npublic String toString() {\n    return %s.formatted(%s);\n}"
-                .formatted(toStringFormat(), values);
+                .formatted(toStringFormat(), formatArguments);
     }
 
     /// Returns the format string for the generated `toString` method, split into several
@@ -204,8 +212,8 @@ final class HostFile {
     private String toStringFormat() {
         var lines = new ArrayList<String>();
         var line = "%s[";
-        for (var field : fields) {
-            if (line.length() + field.name().length() > FORMAT_WIDTH) {
+        for (var field : stateFields) {
+            if (line.length() + field.name().length() > MAX_FORMAT_LITERAL_LENGTH) {
                 lines.add("\"" + line + "\"");
                 line = "";
             }
@@ -218,9 +226,9 @@ final class HostFile {
     }
 
     /// Returns the members that are copied from the state record to the host class.
-    static List<String> copiedMembers(Role role, TypeNames types) {
+    static List<String> copiedMembers(Role role, TypeNames typeNames) {
         return HostMembers.of(role).stream()
-                .map(member -> HostCode.copied(role.state().text(), member, types.inside(role)))
+                .map(member -> HostCode.copied(role.state().text(), member, typeNames.inside(role)))
                 .toList();
     }
 }

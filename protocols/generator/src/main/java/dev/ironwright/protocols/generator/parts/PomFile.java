@@ -5,23 +5,33 @@ import java.util.Optional;
 
 /// Generates a project's `pom.xml`.
 ///
-/// @param code the project's sources, which determine its dependencies
-/// @param server the main class, if the project has a server
-record PomFile(String artifact, Collection<String> code, Optional<String> server) {
+/// @param sourceTexts the project's sources, which determine its dependencies
+/// @param serverMainClass the main class, if the project has a server
+record PomFile(
+        String artifactId, Collection<String> sourceTexts, Optional<String> serverMainClass) {
 
-    String text() {
-        return TEXT.replace("@artifact@", artifact)
-                .replace("@guava@\n", uses("com.google.common") ? GUAVA : "")
-                .replace("@pcollections@\n", uses("org.pcollections") ? PCOLLECTIONS : "")
-                .replace("@runtime@\n", server.isPresent() ? RUNTIME : "")
-                .replace("@jar@\n", server.map(name -> JAR.replace("@server@", name)).orElse(""));
+    String pomXml() {
+        return POM_TEMPLATE
+                .replace("@artifact@", artifactId)
+                .replace("@guava@\n", usesLibrary("com.google.common") ? GUAVA_DEPENDENCY : "")
+                .replace(
+                        "@pcollections@\n",
+                        usesLibrary("org.pcollections") ? PCOLLECTIONS_DEPENDENCY : "")
+                .replace("@runtime@\n", serverMainClass.isPresent() ? RUNTIME_DEPENDENCIES : "")
+                .replace(
+                        "@jar@\n",
+                        serverMainClass
+                                .map(mainClassName ->
+                                        RUNNABLE_JAR_PLUGINS.replace("@server@", mainClassName))
+                                .orElse(""));
     }
 
-    private boolean uses(String library) {
-        return code.stream().anyMatch(file -> file.contains("import " + library));
+    private boolean usesLibrary(String packagePrefix) {
+        return sourceTexts.stream()
+                .anyMatch(sourceText -> sourceText.contains("import " + packagePrefix));
     }
 
-    private static final String GUAVA =
+    private static final String GUAVA_DEPENDENCY =
             """
                 <!-- The model uses Guava's collections. -->
                 <dependency>
@@ -31,7 +41,7 @@ record PomFile(String artifact, Collection<String> code, Optional<String> server
                 </dependency>
             """;
 
-    private static final String PCOLLECTIONS =
+    private static final String PCOLLECTIONS_DEPENDENCY =
             """
                 <!-- The model uses persistent collections. -->
                 <dependency>
@@ -41,7 +51,7 @@ record PomFile(String artifact, Collection<String> code, Optional<String> server
                 </dependency>
             """;
 
-    private static final String RUNTIME =
+    private static final String RUNTIME_DEPENDENCIES =
             """
                 <!-- Dependencies of dev.ironwright.runtime. -->
                 <dependency>
@@ -78,7 +88,7 @@ record PomFile(String artifact, Collection<String> code, Optional<String> server
                 </dependency>
             """;
 
-    private static final String JAR =
+    private static final String RUNNABLE_JAR_PLUGINS =
             """
                   <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
@@ -114,7 +124,7 @@ record PomFile(String artifact, Collection<String> code, Optional<String> server
                   </plugin>
             """;
 
-    private static final String TEXT =
+    private static final String POM_TEMPLATE =
             """
             <?xml version="1.0" encoding="UTF-8"?>
             <project xmlns="http://maven.apache.org/POM/4.0.0"

@@ -20,238 +20,295 @@ import java.util.regex.Pattern;
 /// Assembles a generated project: sources, support classes, tests, configuration and POM.
 public final class Projects {
 
-    private final ModelSource model;
-    private final Assembly assembly;
-    private final Layout layout;
-    private final RuntimeFiles runtime;
-    private final String title;
-    private final String bounds;
+    private final ModelSource modelSource;
+    private final ClassCollector classCollector;
+    private final ProjectLayout layout;
+    private final RuntimeFiles runtimeFiles;
+    private final String modelTitle;
+    private final String boundsExpression;
     private final Instance instance;
-    private final Map<String, String> files = new LinkedHashMap<>();
+    private final Map<String, String> textsByPath = new LinkedHashMap<>();
 
     private Projects(
-            ModelSource model, Assembly assembly, String title, String bounds, Instance instance) {
-        this.model = model;
-        this.assembly = assembly;
-        this.layout = assembly.layout();
-        this.runtime = new RuntimeFiles(layout);
-        this.title = title;
-        this.bounds = bounds;
+            ModelSource modelSource,
+            ClassCollector classCollector,
+            String modelTitle,
+            String boundsExpression,
+            Instance instance) {
+        this.modelSource = modelSource;
+        this.classCollector = classCollector;
+        this.layout = classCollector.layout();
+        this.runtimeFiles = new RuntimeFiles(layout);
+        this.modelTitle = modelTitle;
+        this.boundsExpression = boundsExpression;
         this.instance = instance;
     }
 
     /// Assembles the project of a model.
     ///
-    /// @param title the model's name, with its variant
+    /// @param modelTitle the model's name, with its variant
     /// @param instance the model within its default bounds
     /// @param verbatimActions the actions to copy instead of rewriting
     public static Project of(
-            ModelSource model,
+            ModelSource modelSource,
             List<Role> roles,
-            String title,
+            String modelTitle,
             Instance instance,
             Set<String> verbatimActions) {
-        var assembly = new Assembly(model, roles, verbatimActions, instance, title);
-        var bounds = BoundsText.of(model.bounds(), BoundsType.configured(instance.bounds()));
-        return new Projects(model, assembly, title, bounds, instance).assemble();
+        var classCollector =
+                new ClassCollector(modelSource, roles, verbatimActions, instance, modelTitle);
+        var boundsExpression =
+                BoundsText.constructorCall(
+                        modelSource.bounds(), BoundsType.configured(instance.bounds()));
+        return new Projects(modelSource, classCollector, modelTitle, boundsExpression, instance)
+                .assemble();
     }
 
     private Project assemble() {
-        var readme = readme(instance.setup().network());
-        files.put("README.md", "");
-        var code = new LinkedHashMap<String, String>();
-        assembly.hosts().forEach(host -> copyClass(host.role().host(), code));
-        assembly.code().keySet().forEach(name -> copyClass(name, code));
-        if (!assembly.messages().isEmpty()) {
-            var codec = new CodecFile(layout, assembly.messages(), assembly.adapters());
-            code.put(CodecFile.name(layout), codec.text());
+        var readme = createReadme(instance.setup().network());
+        textsByPath.put("README.md", "");
+        var codeByClass = new LinkedHashMap<String, String>();
+        classCollector.hostClasses().forEach(host -> copyClass(host.role().host(), codeByClass));
+        classCollector
+                .codeByClass()
+                .keySet()
+                .forEach(className -> copyClass(className, codeByClass));
+        if (!classCollector.messages().isEmpty()) {
+            var codecFile =
+                    new CodecFile(
+                            layout, classCollector.messages(), classCollector.adaptersIfServer());
+            codeByClass.put(CodecFile.className(layout), codecFile.classCode());
         }
-        var imports =
-                new Imports(layout, runtime.names(), assembly.sharedNames(), ServerFile.IMPORTS);
-        addOverflowChecks(code, imports);
-        code.forEach((name, text) ->
-                files.put(
-                        layout.path(layout.base() + "." + name),
-                        Wrap.lines(imports.file(name, generatedByComment(), text))));
-        files.putAll(requiredSupportFiles(code));
+        var importResolver =
+                new ImportResolver(
+                        layout,
+                        runtimeFiles.classNames(),
+                        classCollector.sharedMemberNames(),
+                        ServerMainFile.IMPORTS_BY_SIMPLE_NAME);
+        addOverflowChecks(codeByClass, importResolver);
+        codeByClass.forEach((className, classCode) ->
+                textsByPath.put(
+                        layout.sourcePathOf(layout.basePackage() + "." + className),
+                        JavaLineWrapper.wrapLines(
+                                importResolver.fileWithImports(
+                                        className, generatedByComment(), classCode))));
+        textsByPath.putAll(requiredSupportFiles(codeByClass));
         addTests();
-        assembly.services()
-                .forEach((type, classes) ->
-                        files.put(
-                                "src/main/resources/META-INF/services/" + type,
-                                String.join("\n", classes) + "\n"));
-        serverClass().ifPresent(_ -> files.put("cluster.conf", ClusterFile.text(instance)));
-        files.put(
+        classCollector
+                .implementationsByService()
+                .forEach((serviceName, implementationNames) ->
+                        textsByPath.put(
+                                "src/main/resources/META-INF/services/" + serviceName,
+                                String.join("\n", implementationNames) + "\n"));
+        serverClassName()
+                .ifPresent(_ ->
+                        textsByPath.put("cluster.conf", ClusterConfigFile.configText(instance)));
+        textsByPath.put(
                 "pom.xml",
-                new PomFile(title.replace(':', '-'), List.copyOf(files.values()), serverClass())
-                        .text());
-        return new Project(layout.base(), files, methods(), hosts(), types(), readme);
+                new PomFile(
+                                modelTitle.replace(':', '-'),
+                                List.copyOf(textsByPath.values()),
+                                serverClassName())
+                        .pomXml());
+        return new Project(
+                layout.basePackage(),
+                textsByPath,
+                methodsByAction(),
+                hostClassesByStateType(),
+                generatedTypeNames(),
+                readme);
     }
 
     /// Returns the name of the server's main class, if the project has one.
-    private Optional<String> serverClass() {
-        return assembly.adapters().isEmpty()
+    private Optional<String> serverClassName() {
+        return classCollector.adaptersIfServer().isEmpty()
                 ? Optional.empty()
-                : Optional.of(layout.base() + "." + ServerFile.name(layout));
+                : Optional.of(layout.basePackage() + "." + ServerMainFile.className(layout));
     }
 
     /// Makes generated arithmetic throw on overflow, as it does during model checking.
-    private void addOverflowChecks(Map<String, String> code, Imports imports) {
+    private void addOverflowChecks(Map<String, String> codeByClass, ImportResolver importResolver) {
         var completeFiles = new LinkedHashMap<String, String>();
-        code.forEach((name, text) ->
+        codeByClass.forEach((className, classCode) ->
                 completeFiles.put(
-                        layout.path(layout.base() + "." + name),
-                        imports.file(name, generatedByComment(), text)));
+                        layout.sourcePathOf(layout.basePackage() + "." + className),
+                        importResolver.fileWithImports(
+                                className, generatedByComment(), classCode)));
         var sources = new LinkedHashMap<>(completeFiles);
-        sources.putAll(requiredSupportFiles(code));
-        var overflowCheckedSources = ExactText.of(sources, assembly.types()::runtime);
-        code.replaceAll((name, text) -> {
-            var path = layout.path(layout.base() + "." + name);
+        sources.putAll(requiredSupportFiles(codeByClass));
+        var overflowCheckedSources = ExactText.of(sources, classCollector.typeNames()::runtime);
+        codeByClass.replaceAll((className, classCode) -> {
+            var path = layout.sourcePathOf(layout.basePackage() + "." + className);
             // Drop the header, because the imports are computed again.
-            int headerLength = completeFiles.getOrDefault(path, "").length() - text.length() - 1;
-            return assembly.code().containsKey(name)
+            int headerLength =
+                    completeFiles.getOrDefault(path, "").length() - classCode.length() - 1;
+            return classCollector.codeByClass().containsKey(className)
                     ? overflowCheckedSources
                             .getOrDefault(path, "")
                             .substring(headerLength)
                             .stripTrailing()
-                    : text;
+                    : classCode;
         });
     }
 
-    private void copyClass(String name, Map<String, String> code) {
-        code.put(name, assembly.code().get(name));
+    private void copyClass(String className, Map<String, String> codeByClass) {
+        codeByClass.put(className, classCollector.codeByClass().get(className));
     }
 
     private String generatedByComment() {
-        return "// Generated by Ironwright from %s.".formatted(model.protocol().text().file());
+        return "// Generated by Ironwright from %s."
+                .formatted(modelSource.protocol().text().file());
     }
 
-    private Map<String, String> requiredSupportFiles(Map<String, String> code) {
+    private Map<String, String> requiredSupportFiles(Map<String, String> codeByClass) {
         var identifiers = new LinkedHashSet<String>();
-        code.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
+        codeByClass
+                .values()
+                .forEach(classCode ->
+                        identifiers.addAll(IdentifierScanner.identifiersIn(classCode)));
         identifiers.add("Outbox");
-        if (!assembly.services().isEmpty()) {
+        if (!classCollector.implementationsByService().isEmpty()) {
             // A custom class may need any of them.
             identifiers.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
         }
         var requiredFiles = new LinkedHashMap<String, String>();
-        runtime.referencedBy(identifiers)
-                .forEach((name, text) ->
-                        requiredFiles.put(layout.path(layout.runtime() + "." + name), text));
+        runtimeFiles
+                .sourcesReferencedBy(identifiers)
+                .forEach((className, classCode) ->
+                        requiredFiles.put(
+                                layout.sourcePathOf(layout.runtimePackage() + "." + className),
+                                classCode));
         return requiredFiles;
     }
 
     private void addTests() {
-        if (assembly.messages().isEmpty()) {
+        if (classCollector.messages().isEmpty()) {
             return;
         }
-        var test = new CodecTestFile(layout, assembly.messages());
-        var imports = new Imports(layout, runtime.names(), Set.of(), CodecTestFile.IMPORTS);
-        var path = "src/test/java/" + layout.base() + "/" + test.name() + ".java";
-        files.put(path, Wrap.lines(test.withImports(imports, generatedByComment())));
+        var codecTestFile = new CodecTestFile(layout, classCollector.messages());
+        var importResolver =
+                new ImportResolver(
+                        layout,
+                        runtimeFiles.classNames(),
+                        Set.of(),
+                        CodecTestFile.IMPORTS_BY_SIMPLE_NAME);
+        var path =
+                "src/test/java/" + layout.basePackage() + "/" + codecTestFile.className() + ".java";
+        textsByPath.put(
+                path,
+                JavaLineWrapper.wrapLines(
+                        codecTestFile.fileTextWithImports(importResolver, generatedByComment())));
     }
 
-    private Map<String, Project.Method> methods() {
-        var methods = new LinkedHashMap<String, Project.Method>();
-        for (var host : assembly.hosts()) {
-            var type = layout.base() + "." + host.role().host();
-            var path = layout.path(type);
+    private Map<String, Project.Method> methodsByAction() {
+        var methodsByAction = new LinkedHashMap<String, Project.Method>();
+        for (var host : classCollector.hostClasses()) {
+            var className = layout.basePackage() + "." + host.role().host();
+            var path = layout.sourcePathOf(className);
             for (var action : host.actions()) {
-                methods.put(action.action(), locateMethod(type, path, action));
+                methodsByAction.put(action.action(), locateMethod(className, path, action));
             }
         }
-        return methods;
+        return methodsByAction;
     }
 
-    private Project.Method locateMethod(String type, String path, ActionText action) {
-        var lines = files.getOrDefault(path, "").lines().toList();
-        int signatureLine = 0;
-        while (!isSignatureLine(lines.get(signatureLine), action)) {
-            signatureLine++;
+    private Project.Method locateMethod(String className, String path, ActionText action) {
+        var lines = textsByPath.getOrDefault(path, "").lines().toList();
+        int signatureLineIndex = 0;
+        while (!isSignatureLine(lines.get(signatureLineIndex), action)) {
+            signatureLineIndex++;
         }
-        int firstLine = signatureLine;
-        while (lines.get(firstLine - 1).strip().startsWith("///")) {
-            firstLine--;
+        int firstLineIndex = signatureLineIndex;
+        while (lines.get(firstLineIndex - 1).strip().startsWith("///")) {
+            firstLineIndex--;
         }
         // A verbatim action consists of a method and a record.
-        int remainingBraces = action.rule().isEmpty() ? 1 : 2;
-        int lastLine = signatureLine;
-        while (!lines.get(lastLine).equals("    }") || --remainingBraces > 0) {
-            lastLine++;
+        int remainingClosingBraces = action.rule().isEmpty() ? 1 : 2;
+        int lastLineIndex = signatureLineIndex;
+        while (!lines.get(lastLineIndex).equals("    }") || --remainingClosingBraces > 0) {
+            lastLineIndex++;
         }
-        return new Project.Method(type, action.name(), path, firstLine + 1, lastLine + 1);
+        return new Project.Method(
+                className, action.name(), path, firstLineIndex + 1, lastLineIndex + 1);
     }
 
     private static boolean isSignatureLine(String line, ActionText action) {
         return line.matches("    public \\w+ " + Pattern.quote(action.name()) + "\\(.*");
     }
 
-    private Map<String, String> hosts() {
-        var hosts = new LinkedHashMap<String, String>();
+    private Map<String, String> hostClassesByStateType() {
+        var hostClassesByStateType = new LinkedHashMap<String, String>();
         for (var role : layout.roles()) {
-            hosts.put(role.state().type().getName(), layout.base() + "." + role.host());
+            hostClassesByStateType.put(
+                    role.state().type().getName(), layout.basePackage() + "." + role.host());
         }
-        return hosts;
+        return hostClassesByStateType;
     }
 
     /// Returns a map from the binary name of each copied model class to the binary name of the
     /// corresponding generated class.
-    private Map<String, String> types() {
-        var types = new LinkedHashMap<String, String>();
-        for (var type : assembly.included()) {
-            addTypeMapping(type.type(), types);
+    private Map<String, String> generatedTypeNames() {
+        var generatedTypeNames = new LinkedHashMap<String, String>();
+        for (var type : classCollector.includedTypes()) {
+            addTypeMapping(type.type(), generatedTypeNames);
         }
         for (var role : layout.roles()) {
             var name = role.state().type().getName();
-            addTypeMapping(role.state().type(), types);
-            types.remove(name);
+            addTypeMapping(role.state().type(), generatedTypeNames);
+            generatedTypeNames.remove(name);
             if (!role.hasFields()) {
-                types.put(name, layout.base() + "." + role.state().name());
-            } else if (assembly.hasState(role)) {
-                types.put(name, layout.base() + "." + role.host() + "$" + role.stateType());
+                generatedTypeNames.put(name, layout.basePackage() + "." + role.state().name());
+            } else if (classCollector.usesStateRecord(role)) {
+                generatedTypeNames.put(
+                        name, layout.basePackage() + "." + role.host() + "$" + role.stateType());
             }
         }
-        return types;
+        return generatedTypeNames;
     }
 
-    private void addTypeMapping(Class<?> type, Map<String, String> types) {
-        layout.qualified(type)
-                .map(name -> name.substring(layout.base().length() + 1).replace('.', '$'))
-                .ifPresent(name -> types.put(type.getName(), layout.base() + "." + name));
-        for (var nested : type.getDeclaredClasses()) {
-            addTypeMapping(nested, types);
+    private void addTypeMapping(Class<?> type, Map<String, String> generatedTypeNames) {
+        layout.qualifiedName(type)
+                .map(name -> name.substring(layout.basePackage().length() + 1).replace('.', '$'))
+                .ifPresent(name ->
+                        generatedTypeNames.put(type.getName(), layout.basePackage() + "." + name));
+        for (var nestedClass : type.getDeclaredClasses()) {
+            addTypeMapping(nestedClass, generatedTypeNames);
         }
     }
 
-    private Readme readme(Network network) {
+    private Readme createReadme(Network network) {
         return new Readme(
-                title,
-                model.protocol().doc().prose(),
-                model.protocol().text().file(),
+                modelTitle,
+                modelSource.protocol().doc().prose(),
+                modelSource.protocol().text().file(),
                 network,
-                assembly.hosts().stream().map(Projects::host).toList(),
-                bounds,
-                Optional.of(CodecFile.name(layout)).filter(_ -> !assembly.messages().isEmpty()),
-                assembly.types().runtime("Step"),
-                assembly.types().runtime("Choice"),
-                serverClass().isPresent()
-                        ? Optional.of(ClusterFile.firstServer(instance))
+                classCollector.hostClasses().stream().map(Projects::readmeHost).toList(),
+                boundsExpression,
+                Optional.of(CodecFile.className(layout))
+                        .filter(_ -> !classCollector.messages().isEmpty()),
+                classCollector.typeNames().runtime("Step"),
+                classCollector.typeNames().runtime("Choice"),
+                serverClassName().isPresent()
+                        ? Optional.of(ClusterConfigFile.firstServerName(instance))
                         : Optional.empty(),
                 extensionInterfaces());
     }
 
     private List<Readme.Open> extensionInterfaces() {
-        return assembly.services().entrySet().stream()
+        return classCollector.implementationsByService().entrySet().stream()
                 .map(service -> {
-                    var name = service.getKey().substring(layout.base().length() + 1);
-                    var example = layout.path(service.getValue().getFirst());
+                    var interfaceName =
+                            service.getKey().substring(layout.basePackage().length() + 1);
+                    var examplePath = layout.sourcePathOf(service.getValue().getFirst());
                     return new Readme.Open(
-                            name, model.type(name).orElseThrow().doc().prose(), example);
+                            interfaceName,
+                            modelSource.type(interfaceName).orElseThrow().doc().prose(),
+                            examplePath);
                 })
                 .toList();
     }
 
-    private static Readme.Host host(HostCode host) {
+    private static Readme.Host readmeHost(HostCode host) {
         return new Readme.Host(
                 host.role().host(),
                 host.role().state().name(),

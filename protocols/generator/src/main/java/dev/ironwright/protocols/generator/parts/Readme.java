@@ -80,27 +80,28 @@ public record Readme(
 
     /// Returns the README's text.
     ///
-    /// @param evidence how the code was checked, in Markdown
-    public String text(String evidence) {
-        var blocks = new ArrayList<String>();
-        blocks.add("# " + title);
-        blocks.add(String.join("\n", story));
-        blocks.add(
+    /// @param checkSummary how the code was checked, in Markdown
+    public String text(String checkSummary) {
+        var markdownBlocks = new ArrayList<String>();
+        markdownBlocks.add("# " + title);
+        markdownBlocks.add(String.join("\n", story));
+        markdownBlocks.add(
                 """
                 Ironwright generated this Java implementation from the model in `%s`. Each role
                 (type of host) is a class with mutable fields. Each action of the model is a method
                 with the same name and doc comment.\
                 """
                         .formatted(source));
-        blocks.add("## Contents");
-        blocks.add(contentsSection());
-        server.ifPresent(name -> blocks.add(runningSection(name)));
-        open.forEach(each -> blocks.add(extensionSection(each)));
-        blocks.add(CHECKED + evidence + AFTER_CHECKED);
-        blocks.add(drivingSection());
-        blocks.add("## Assumptions and limits");
-        blocks.add(limitsSection());
-        return blocks.stream()
+        markdownBlocks.add("## Contents");
+        markdownBlocks.add(contentsSection());
+        server.ifPresent(name -> markdownBlocks.add(runningServersSection(name)));
+        open.forEach(
+                extensionInterface -> markdownBlocks.add(extensionSection(extensionInterface)));
+        markdownBlocks.add(CHECKED + checkSummary + AFTER_CHECKED);
+        markdownBlocks.add(hostUsageSection());
+        markdownBlocks.add("## Assumptions and limits");
+        markdownBlocks.add(limitsSection());
+        return markdownBlocks.stream()
                 .filter(block -> !block.isEmpty())
                 .collect(Collectors.joining("\n\n", "", "\n"));
     }
@@ -108,11 +109,11 @@ public record Readme(
     private String contentsSection() {
         var lines = new ArrayList<>(List.of("| class | methods |", "|---|---|"));
         for (var host : hosts) {
-            var methods =
+            var methodList =
                     host.methods().stream()
-                            .map(method -> "`" + method + "`")
+                            .map(methodSignature -> "`" + methodSignature + "`")
                             .collect(Collectors.joining(", "));
-            lines.add("| `%s` | %s |".formatted(host.name(), methods));
+            lines.add("| `%s` | %s |".formatted(host.name(), methodList));
         }
         codec.ifPresent(
                 name -> lines.add("| `%s` | `encode(message)`, `decode(bytes)` |".formatted(name)));
@@ -125,7 +126,7 @@ public record Readme(
         return String.join("\n", lines);
     }
 
-    private String runningSection(String name) {
+    private String runningServersSection(String serverName) {
         return """
         ## Running the servers
 
@@ -138,10 +139,10 @@ public record Readme(
         set protocol parameters (`set.NAME = VALUE`). The package `dev.ironwright.runtime` provides
         networking, durable storage and the `Client` class for applications.\
         """
-                .formatted(title.replace(':', '-'), name);
+                .formatted(title.replace(':', '-'), serverName);
     }
 
-    private static String extensionSection(Open open) {
+    private static String extensionSection(Open extensionInterface) {
         return """
         ## Your own `%s`
 
@@ -149,10 +150,13 @@ public record Readme(
 
         `%s` is an example.\
         """
-                .formatted(open.name(), String.join("\n", open.story()), open.example());
+                .formatted(
+                        extensionInterface.name(),
+                        String.join("\n", extensionInterface.story()),
+                        extensionInterface.example());
     }
 
-    private String drivingSection() {
+    private String hostUsageSection() {
         return """
         Hosts are passive: call their methods one at a time. A method returns `%s.taken()`, or
         `%s.skipped(reason)` if the action is disabled. Afterwards, the host's outbox contains
@@ -164,57 +168,58 @@ public record Readme(
 
         %s\
         """
-                .formatted(step, step, example(), callingConventions());
+                .formatted(step, step, usageExample(), callingConventions());
     }
 
     /// Returns the README's list of rules for calling the generated action methods. Rules that
     /// do not apply to this project are omitted.
     private String callingConventions() {
-        var rules = new ArrayList<String>();
-        rules.add(
+        var conventionLines = new ArrayList<String>();
+        conventionLines.add(
                 "- A method without a packet may be called at any time, with any value of its"
                         + " parameters.");
         if (hasParameterOfType("Packet<")) {
-            rules.add(
+            conventionLines.add(
                     """
                     - Call a method with a `Packet` parameter when a matching packet arrives. If the action
                       is skipped, you may deliver the packet again later.\
                     """);
         }
         if (hasParameterOfType("Inbox<")) {
-            rules.add(
+            conventionLines.add(
                     """
                     - An `Inbox` argument must contain every matching packet that the host has received.\
                     """);
         }
         if (hasParameterOfType(choice + " ")) {
-            rules.add(
+            conventionLines.add(
                     "- A `%s` resolves nondeterministic choices, for example `%s.random(…)`."
                             .formatted(choice, choice));
         }
-        return String.join("\n", rules);
+        return String.join("\n", conventionLines);
     }
 
-    private boolean hasParameterOfType(String type) {
+    private boolean hasParameterOfType(String typeName) {
         return hosts.stream()
                 .flatMap(host -> host.methods().stream())
-                .anyMatch(method -> method.matches(".*[( ]" + type + ".*"));
+                .anyMatch(methodSignature -> methodSignature.matches(".*[( ]" + typeName + ".*"));
     }
 
     /// Returns example code that creates a host and calls one of its actions.
-    private String example() {
+    private String usageExample() {
         var host =
                 hosts.stream()
-                        .filter(each -> parameterlessAction(each).isPresent())
+                        .filter(candidateHost -> parameterlessAction(candidateHost).isPresent())
                         .findFirst()
                         .orElseGet(hosts::getFirst);
         var lines = new ArrayList<String>();
-        var ids =
+        var hostIdExpressions =
                 hosts.stream()
-                        .map(each -> "new HostId(\"%s\", 0)".formatted(id(each)))
+                        .map(candidateHost ->
+                                "new HostId(\"%s\", 0)".formatted(roleName(candidateHost)))
                         .collect(Collectors.joining(", "));
-        lines.add("var hosts = List.of(%s);".formatted(ids));
-        lines.add("var self = new HostId(\"%s\", 0);".formatted(id(host)));
+        lines.add("var hosts = List.of(%s);".formatted(hostIdExpressions));
+        lines.add("var self = new HostId(\"%s\", 0);".formatted(roleName(host)));
         for (var parameter : host.start().parameters()) {
             lines.add(
                     "%s %s = %s;"
@@ -227,28 +232,31 @@ public record Readme(
                 host.start().parameters().stream()
                         .map(StartText.Given::name)
                         .collect(Collectors.joining(", "));
-        var name = Names.pick(names(host), id(host), "host");
+        var hostVariable = Names.pick(startParameterNames(host), roleName(host), "host");
         lines.add(
-                "var %s = %s.%s(%s);".formatted(name, host.name(), host.start().name(), arguments));
+                "var %s = %s.%s(%s);"
+                        .formatted(hostVariable, host.name(), host.start().name(), arguments));
         parameterlessAction(host)
-                .ifPresent(method -> lines.add("var step = %s.%s;".formatted(name, method)));
+                .ifPresent(methodSignature ->
+                        lines.add("var step = %s.%s;".formatted(hostVariable, methodSignature)));
         lines.addAll(deliveryExample(host));
         return String.join("\n", lines);
     }
 
-    private static Set<String> names(Host host) {
+    private static Set<String> startParameterNames(Host host) {
         return host.start().parameters().stream()
                 .map(StartText.Given::name)
                 .collect(Collectors.toSet());
     }
 
     private List<String> deliveryExample(Host host) {
-        var outbox =
+        var outboxVariable =
                 host.start().parameters().stream()
                         .filter(parameter -> parameter.type().endsWith("Outbox"))
                         .map(StartText.Given::name)
                         .findFirst();
-        return outbox.map(name ->
+        return outboxVariable
+                .map(name ->
                         List.of(
                                 "for (var packet : %s.drain()) {".formatted(name),
                                 "    // Deliver packet.message() to packet.destination().",
@@ -258,18 +266,20 @@ public record Readme(
 
     /// Returns the signature of the host's first action method without parameters, if any.
     private static Optional<String> parameterlessAction(Host host) {
-        return host.methods().stream().filter(method -> method.endsWith("()")).findFirst();
+        return host.methods().stream()
+                .filter(methodSignature -> methodSignature.endsWith("()"))
+                .findFirst();
     }
 
-    private static String id(Host host) {
+    private static String roleName(Host host) {
         return Names.decapitalized(host.role());
     }
 
-    private String exampleValue(String type) {
-        return switch (type) {
+    private String exampleValue(String typeName) {
+        return switch (typeName) {
             case "Local" -> "new Local(self, hosts)";
-            case "Outbox", "HostOutbox" -> "new " + type + "(self)";
-            case "Choice", "HostChoice" -> type + ".random(new Random())";
+            case "Outbox", "HostOutbox" -> "new " + typeName + "(self)";
+            case "Choice", "HostChoice" -> typeName + ".random(new Random())";
             default -> bounds;
         };
     }

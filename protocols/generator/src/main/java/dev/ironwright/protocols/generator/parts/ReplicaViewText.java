@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// Writes the members of a running host that expose the model's [Replicated] methods.
 final class ReplicaViewText {
 
-    private static final String VIEW =
+    private static final String REPLICA_VIEW_TEMPLATE =
             """
             @Override
             public Optional<@runtime@ReplicaView> replicaView() {
@@ -39,7 +39,7 @@ final class ReplicaViewText {
             }\
             """;
 
-    private static final String MEMBERS =
+    private static final String MEMBERS_METHOD_TEMPLATE =
             """
 
                 @Override
@@ -50,29 +50,37 @@ final class ReplicaViewText {
 
     private ReplicaViewText() {}
 
-    static Optional<String> of(HostAdapterFile file) {
-        var replicated = file.instance().model().type().getAnnotation(Replicated.class);
-        var role = file.role();
-        if (replicated == null
-                || file.instance().setup().roles().getFirst().state() != role.state().type()) {
+    static Optional<String> membersCodeFor(HostAdapterFile adapterFile) {
+        var replicatedAnnotation =
+                adapterFile.instance().model().type().getAnnotation(Replicated.class);
+        var role = adapterFile.role();
+        if (replicatedAnnotation == null
+                || adapterFile.instance().setup().roles().getFirst().state()
+                        != role.state().type()) {
             return Optional.empty();
         }
-        var rules = replicated.value();
-        var methods = Arrays.stream(rules.getDeclaredMethods()).map(Method::getName).toList();
+        var replicationRulesClass = replicatedAnnotation.value();
+        var methodNames =
+                Arrays.stream(replicationRulesClass.getDeclaredMethods())
+                        .map(Method::getName)
+                        .toList();
         if (!role.hasFields()
-                || !file.inboxMessageTypes().isEmpty()
-                || !methods.containsAll(List.of("isLeader", "rebuild"))) {
+                || !adapterFile.inboxMessageTypes().isEmpty()
+                || !methodNames.containsAll(List.of("isLeader", "rebuild"))) {
             throw new Ungeneratable(
                     "@Replicated needs a state record, no ReadInbox actions, and the methods"
                             + " isLeader and rebuild in "
-                            + rules.getSimpleName());
+                            + replicationRulesClass.getSimpleName());
         }
         return Optional.of(
-                VIEW.replace("@members@", methods.contains("members") ? MEMBERS : "")
+                REPLICA_VIEW_TEMPLATE
+                        .replace(
+                                "@members@",
+                                methodNames.contains("members") ? MEMBERS_METHOD_TEMPLATE : "")
                         .replace("@runtime@", "dev.ironwright.runtime.")
-                        .replace("@Rules@", rules.getSimpleName())
-                        .replace("@State@", file.types().state(role))
-                        .replace("@HostId@", file.types().runtime("HostId"))
+                        .replace("@Rules@", replicationRulesClass.getSimpleName())
+                        .replace("@State@", adapterFile.typeNames().state(role))
+                        .replace("@HostId@", adapterFile.typeNames().runtime("HostId"))
                         .replace(
                                 "@saved@",
                                 role.fields().stream()

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /// Supplies the sources of the support classes, such as `Packet`, that generated hosts use.
 final class RuntimeFiles {
 
-    private static final List<String> NAMES =
+    private static final List<String> TEMPLATE_CLASS_NAMES =
             List.of(
                     "HostId",
                     "Local",
@@ -39,53 +39,62 @@ final class RuntimeFiles {
                     "ConversationSession",
                     "Clock");
 
-    private static final String TEMPLATES = "/dev/ironwright/protocols/generator/runtime/";
-    private static final String API = "/META-INF/ironwright/sources/dev/ironwright/protocols/";
-    private static final String COLLECTIONS = "/dev/ironwright/protocols/internal/collect/";
+    private static final String TEMPLATE_FOLDER = "/dev/ironwright/protocols/generator/runtime/";
+    private static final String API_SOURCE_FOLDER =
+            "/META-INF/ironwright/sources/dev/ironwright/protocols/";
+    private static final String COLLECTIONS_SOURCE_FOLDER =
+            "/dev/ironwright/protocols/internal/collect/";
 
     /// The classes that the checker runs too, each with the resource folder of its source.
-    private static final Map<String, String> SHARED =
+    private static final Map<String, String> FOLDER_BY_SHARED_CLASS =
             ImmutableMap.of(
-                    "Exact", API + "model/",
-                    "KeyValueRequest", API,
-                    "SessionTable", API,
-                    "ValueOrder", COLLECTIONS,
-                    "SortingIterator", COLLECTIONS,
-                    "StableSet", COLLECTIONS,
-                    "StableMap", COLLECTIONS,
-                    "StableHashSet", COLLECTIONS,
-                    "StableHashMap", COLLECTIONS);
+                    "Exact", API_SOURCE_FOLDER + "model/",
+                    "KeyValueRequest", API_SOURCE_FOLDER,
+                    "SessionTable", API_SOURCE_FOLDER,
+                    "ValueOrder", COLLECTIONS_SOURCE_FOLDER,
+                    "SortingIterator", COLLECTIONS_SOURCE_FOLDER,
+                    "StableSet", COLLECTIONS_SOURCE_FOLDER,
+                    "StableMap", COLLECTIONS_SOURCE_FOLDER,
+                    "StableHashSet", COLLECTIONS_SOURCE_FOLDER,
+                    "StableHashMap", COLLECTIONS_SOURCE_FOLDER);
 
     /// The source of each file by the name of its class.
-    private final Map<String, String> sources = new LinkedHashMap<>();
+    private final Map<String, String> sourcesByClassName = new LinkedHashMap<>();
 
-    RuntimeFiles(Layout layout) {
-        var names = Iterables.concat(NAMES, SHARED.keySet());
-        for (var name : names) {
-            var text = read(name);
-            for (var otherName : names) {
-                if (layout.model().type(otherName).isPresent()) {
-                    text = text.replaceAll("\\b" + otherName + "\\b", "Host" + otherName);
+    RuntimeFiles(ProjectLayout layout) {
+        var classNames = Iterables.concat(TEMPLATE_CLASS_NAMES, FOLDER_BY_SHARED_CLASS.keySet());
+        for (var className : classNames) {
+            var sourceText = readSource(className);
+            for (var referencedClassName : classNames) {
+                if (layout.modelSource().type(referencedClassName).isPresent()) {
+                    sourceText =
+                            sourceText.replaceAll(
+                                    "\\b" + referencedClassName + "\\b",
+                                    "Host" + referencedClassName);
                 }
             }
-            var generatedName = layout.model().type(name).isPresent() ? "Host" + name : name;
-            sources.put(generatedName, "package " + layout.runtime() + ";\n\n" + text);
+            var generatedName =
+                    layout.modelSource().type(className).isPresent()
+                            ? "Host" + className
+                            : className;
+            sourcesByClassName.put(
+                    generatedName, "package " + layout.runtimePackage() + ";\n\n" + sourceText);
         }
     }
 
-    private static String read(String name) {
-        var folder = SHARED.get(name);
-        if (folder == null) {
-            return resource(TEMPLATES + name + ".java");
+    private static String readSource(String className) {
+        var resourceFolder = FOLDER_BY_SHARED_CLASS.get(className);
+        if (resourceFolder == null) {
+            return readResource(TEMPLATE_FOLDER + className + ".java");
         }
-        return resource(folder + name + ".java")
+        return readResource(resourceFolder + className + ".java")
                 // Generated projects do not depend on JSpecify.
                 .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "")
                 // This comment starts a class's last members, which servers must not have.
                 .replaceFirst("(?s)\\s+// Checker only:.*", "\n}\n");
     }
 
-    private static String resource(String path) {
+    private static String readResource(String path) {
         try (var stream = RuntimeFiles.class.getResourceAsStream(path)) {
             if (stream == null) {
                 throw new IllegalStateException(
@@ -97,23 +106,23 @@ final class RuntimeFiles {
         }
     }
 
-    Set<String> names() {
-        return sources.keySet();
+    Set<String> classNames() {
+        return sourcesByClassName.keySet();
     }
 
     /// Returns the support classes that the identifiers refer to, directly or transitively.
-    Map<String, String> referencedBy(Set<String> identifiers) {
+    Map<String, String> sourcesReferencedBy(Set<String> identifiers) {
         var requiredFiles = new LinkedHashMap<String, String>();
         var referencedNames = new TreeSet<>(identifiers);
-        boolean addedFile = true;
-        while (addedFile) {
-            addedFile = false;
-            for (var each : sources.entrySet()) {
-                if (referencedNames.contains(each.getKey())
-                        && !requiredFiles.containsKey(each.getKey())) {
-                    requiredFiles.put(each.getKey(), each.getValue());
-                    referencedNames.addAll(Tokens.of(each.getValue()));
-                    addedFile = true;
+        boolean hasAddedFile = true;
+        while (hasAddedFile) {
+            hasAddedFile = false;
+            for (var sourceEntry : sourcesByClassName.entrySet()) {
+                if (referencedNames.contains(sourceEntry.getKey())
+                        && !requiredFiles.containsKey(sourceEntry.getKey())) {
+                    requiredFiles.put(sourceEntry.getKey(), sourceEntry.getValue());
+                    referencedNames.addAll(IdentifierScanner.identifiersIn(sourceEntry.getValue()));
+                    hasAddedFile = true;
                 }
             }
         }

@@ -22,72 +22,75 @@ import java.util.TreeSet;
 /// Builds sample lists, sets and maps for the generated codec test.
 final class SampleCollections {
 
-    private final Layout layout;
+    private final ProjectLayout layout;
 
-    SampleCollections(Layout layout) {
+    SampleCollections(ProjectLayout layout) {
         this.layout = layout;
     }
 
-    Sample sampleCollection(Class<?> type, List<Sample> elements) {
+    Sample sampleCollection(Class<?> type, List<Sample> elementSamples) {
         var isSet = Set.class.isAssignableFrom(type);
-        var texts = new LinkedHashSet<String>();
-        var values = new ArrayList<Object>();
-        for (var element : elements) {
-            if (!isSet || !values.contains(element.value())) {
-                values.add(element.value());
-                texts.add(element.text());
+        var elementExpressions = new LinkedHashSet<String>();
+        var elementValues = new ArrayList<Object>();
+        for (var element : elementSamples) {
+            if (!isSet || !elementValues.contains(element.value())) {
+                elementValues.add(element.value());
+                elementExpressions.add(element.expression());
             }
         }
-        var arguments = String.join(", ", texts);
-        if (SortedSet.class.isAssignableFrom(type) && !isGuava(type)) {
+        var argumentsText = String.join(", ", elementExpressions);
+        if (SortedSet.class.isAssignableFrom(type) && !isGuavaType(type)) {
             return new Sample(
-                    new TreeSet<>(values),
+                    new TreeSet<>(elementValues),
                     "new %s<>(%s.of(%s))"
                             .formatted(
                                     layout.javaUtilName("TreeSet"),
                                     layout.javaUtilName("List"),
-                                    arguments));
+                                    argumentsText));
         }
         return new Sample(
-                collection(type, values), factory(type, isSet ? "Set" : "List") + arguments + ")");
+                immutableCollection(type, elementValues),
+                factoryCallPrefix(type, isSet ? "Set" : "List") + argumentsText + ")");
     }
 
-    Sample sampleMap(Class<?> type, List<Sample> keys, List<Sample> values) {
+    Sample sampleMap(Class<?> type, List<Sample> keySamples, List<Sample> valueSamples) {
         var map = new LinkedHashMap<Object, Object>();
-        var texts = new ArrayList<String>();
-        for (int i = 0; i < Math.min(keys.size(), values.size()); i++) {
-            if (map.putIfAbsent(keys.get(i).value(), values.get(i).value()) == null) {
-                texts.add(keys.get(i).text() + ", " + values.get(i).text());
+        var entryExpressions = new ArrayList<String>();
+        for (int i = 0; i < Math.min(keySamples.size(), valueSamples.size()); i++) {
+            if (map.putIfAbsent(keySamples.get(i).value(), valueSamples.get(i).value()) == null) {
+                entryExpressions.add(
+                        keySamples.get(i).expression() + ", " + valueSamples.get(i).expression());
             }
         }
-        var arguments = String.join(", ", texts);
-        if (SortedMap.class.isAssignableFrom(type) && !isGuava(type)) {
+        var argumentsText = String.join(", ", entryExpressions);
+        if (SortedMap.class.isAssignableFrom(type) && !isGuavaType(type)) {
             return new Sample(
                     new TreeMap<>(map),
                     "new %s<>(%s.of(%s))"
                             .formatted(
                                     layout.javaUtilName("TreeMap"),
                                     layout.javaUtilName("Map"),
-                                    arguments));
+                                    argumentsText));
         }
-        return new Sample(map(type, map), factory(type, "Map") + arguments + ")");
+        return new Sample(
+                immutableMap(type, map), factoryCallPrefix(type, "Map") + argumentsText + ")");
     }
 
-    private static boolean isGuava(Class<?> type) {
+    private static boolean isGuavaType(Class<?> type) {
         return type.getName().startsWith("com.google.common.collect.");
     }
 
-    private String factory(Class<?> type, String jdkType) {
-        return isGuava(type)
+    private String factoryCallPrefix(Class<?> type, String jdkTypeName) {
+        return isGuavaType(type)
                 ? type.getSimpleName() + ".of("
-                : layout.javaUtilName(jdkType) + ".of(";
+                : layout.javaUtilName(jdkTypeName) + ".of(";
     }
 
-    private static Object collection(Class<?> type, List<Object> values) {
+    private static Object immutableCollection(Class<?> type, List<Object> values) {
         if (type == ImmutableSortedSet.class) {
             return ImmutableSortedSet.copyOf(new TreeSet<>(values));
         }
-        if (isGuava(type)) {
+        if (isGuavaType(type)) {
             return Set.class.isAssignableFrom(type)
                     ? ImmutableSet.copyOf(values)
                     : ImmutableList.copyOf(values);
@@ -95,10 +98,10 @@ final class SampleCollections {
         return Set.class.isAssignableFrom(type) ? Set.copyOf(values) : List.copyOf(values);
     }
 
-    private static Object map(Class<?> type, Map<Object, Object> values) {
+    private static Object immutableMap(Class<?> type, Map<Object, Object> values) {
         if (type == ImmutableSortedMap.class) {
             return ImmutableSortedMap.copyOf(new TreeMap<>(values));
         }
-        return isGuava(type) ? ImmutableMap.copyOf(values) : Map.copyOf(values);
+        return isGuavaType(type) ? ImmutableMap.copyOf(values) : Map.copyOf(values);
     }
 }

@@ -16,46 +16,47 @@ import java.util.stream.IntStream;
 /// instantiated, so that values rejected by the model's constructors are omitted.
 final class SampleValues {
 
-    private static final int MAX_DEPTH = 5;
+    private static final int MAX_NESTING_DEPTH = 5;
     private static final int MAX_ATTEMPTS = 6;
 
-    private final Layout layout;
+    private final ProjectLayout layout;
 
-    SampleValues(Layout layout) {
+    SampleValues(ProjectLayout layout) {
         this.layout = layout;
     }
 
     /// A sample value and the Java expression that creates it.
-    record Sample(Object value, String text) {}
+    record Sample(Object value, String expression) {}
 
     /// Returns up to two different expressions that create a message of the given type.
-    List<String> of(Class<?> message) {
+    List<String> sampleExpressions(Class<?> messageType) {
         var expressions = new ArrayList<String>();
         for (int seed = 0; seed < MAX_ATTEMPTS && expressions.size() < 2; seed++) {
-            sampleModelType(TypeToken.of(message), seed, 0)
-                    .map(Sample::text)
-                    .filter(text -> !expressions.contains(text))
+            sampleModelType(TypeToken.of(messageType), seed, 0)
+                    .map(Sample::expression)
+                    .filter(expression -> !expressions.contains(expression))
                     .ifPresent(expressions::add);
         }
         return expressions;
     }
 
-    private Optional<Sample> sampleModelType(TypeToken<?> type, int seed, int depth) {
+    private Optional<Sample> sampleModelType(TypeToken<?> type, int seed, int nestingDepth) {
         var rawType = type.getRawType();
         if (rawType.isEnum()) {
             return sampleEnum(rawType, seed);
         }
-        if (depth > MAX_DEPTH) {
+        if (nestingDepth > MAX_NESTING_DEPTH) {
             return Optional.empty();
         }
         if (!rawType.isRecord()) {
-            var subtypes = Unions.cases(rawType);
+            var subtypes = CodecTypes.concreteSubtypes(rawType);
             return sampleModelType(
-                    TypeToken.of(subtypes.get(seed % subtypes.size())), seed, depth + 1);
+                    TypeToken.of(subtypes.get(seed % subtypes.size())), seed, nestingDepth + 1);
         }
         var componentSamples = new ArrayList<Sample>();
-        for (var component : Unions.components(type)) {
-            sample(component.wire(), seed, depth + 1).ifPresent(componentSamples::add);
+        for (var component : CodecTypes.components(type)) {
+            sampleFor(component.encoding(), seed, nestingDepth + 1)
+                    .ifPresent(componentSamples::add);
         }
         return componentSamples.size() == Records.components(rawType).size()
                 ? sampleRecord(rawType, componentSamples)
@@ -71,7 +72,12 @@ final class SampleValues {
             return Optional.of(
                     new Sample(
                             value,
-                            "new " + name(type) + diamond + "(" + texts(componentSamples) + ")"));
+                            "new "
+                                    + shortClassName(type)
+                                    + diamond
+                                    + "("
+                                    + joinExpressions(componentSamples)
+                                    + ")"));
         } catch (InvocationTargetException _) {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
@@ -79,8 +85,8 @@ final class SampleValues {
         }
     }
 
-    private static String texts(List<Sample> samples) {
-        return samples.stream().map(Sample::text).collect(Collectors.joining(", "));
+    private static String joinExpressions(List<Sample> samples) {
+        return samples.stream().map(Sample::expression).collect(Collectors.joining(", "));
     }
 
     private Optional<Sample> sampleEnum(Class<?> type, int seed) {
@@ -89,42 +95,46 @@ final class SampleValues {
             return Optional.empty();
         }
         var value = (Enum<?>) constants[seed % constants.length];
-        return Optional.of(new Sample(value, name(type) + "." + value.name()));
+        return Optional.of(new Sample(value, shortClassName(type) + "." + value.name()));
     }
 
-    private Optional<Sample> sample(Encoding encoding, int seed, int depth) {
+    private Optional<Sample> sampleFor(Encoding encoding, int seed, int nestingDepth) {
         return switch (encoding) {
-            case Encoding.Primitive(var method, var _) ->
-                    Optional.of(samplePrimitive(method, seed));
+            case Encoding.Primitive(var codecMethodName, var _) ->
+                    Optional.of(samplePrimitive(codecMethodName, seed));
             case Encoding.EnumValue(var type) -> sampleEnum(type, seed);
-            case Encoding.OptionalValue(var element) ->
+            case Encoding.OptionalValue(var elementEncoding) ->
                     seed % 2 == 0
                             ? Optional.of(
                                     new Sample(
                                             Optional.empty(),
                                             layout.javaUtilName("Optional") + ".empty()"))
-                            : sample(element, seed, depth).map(this::wrapInOptional);
-            case Encoding.Nullable(var element) -> sample(element, seed, depth);
-            case Encoding.ModelType(var type) -> sampleModelType(type, seed, depth);
+                            : sampleFor(elementEncoding, seed, nestingDepth)
+                                    .map(this::wrapInOptional);
+            case Encoding.Nullable(var elementEncoding) ->
+                    sampleFor(elementEncoding, seed, nestingDepth);
+            case Encoding.ModelType(var type) -> sampleModelType(type, seed, nestingDepth);
             case Encoding.SelfSerializing _ -> Optional.empty();
-            case Encoding.CollectionValue(var type, var element) ->
+            case Encoding.CollectionValue(var type, var elementEncoding) ->
                     Optional.of(
                             new SampleCollections(layout)
-                                    .sampleCollection(type, sampleElements(element, seed, depth)));
-            case Encoding.MapValue(var type, var key, var element) ->
+                                    .sampleCollection(
+                                            type,
+                                            sampleElements(elementEncoding, seed, nestingDepth)));
+            case Encoding.MapValue(var type, var keyEncoding, var elementEncoding) ->
                     Optional.of(
                             new SampleCollections(layout)
                                     .sampleMap(
                                             type,
-                                            sampleElements(key, seed, depth),
-                                            sampleElements(element, seed, depth)));
+                                            sampleElements(keyEncoding, seed, nestingDepth),
+                                            sampleElements(elementEncoding, seed, nestingDepth)));
         };
     }
 
     /// Returns zero, one or two sample elements, depending on the seed.
-    private List<Sample> sampleElements(Encoding element, int seed, int depth) {
+    private List<Sample> sampleElements(Encoding elementEncoding, int seed, int nestingDepth) {
         return IntStream.range(0, seed % 3)
-                .mapToObj(i -> sample(element, seed + i, depth))
+                .mapToObj(i -> sampleFor(elementEncoding, seed + i, nestingDepth))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -132,11 +142,11 @@ final class SampleValues {
     private Sample wrapInOptional(Sample sample) {
         return new Sample(
                 Optional.of(sample.value()),
-                layout.javaUtilName("Optional") + ".of(" + sample.text() + ")");
+                layout.javaUtilName("Optional") + ".of(" + sample.expression() + ")");
     }
 
-    private static Sample samplePrimitive(String method, int seed) {
-        return switch (method) {
+    private static Sample samplePrimitive(String codecMethodName, int seed) {
+        return switch (codecMethodName) {
             case "bool" -> new Sample(seed % 2 == 1, String.valueOf(seed % 2 == 1));
             case "int8" -> new Sample((byte) seed, "(byte) " + seed);
             case "int16" -> new Sample((short) seed, "(short) " + seed);
@@ -149,11 +159,11 @@ final class SampleValues {
         };
     }
 
-    private String name(Class<?> type) {
-        return layout.model().type(type.getSimpleName()).isPresent()
+    private String shortClassName(Class<?> type) {
+        return layout.modelSource().type(type.getSimpleName()).isPresent()
                 ? type.getSimpleName()
-                : layout.qualified(type)
-                        .map(name -> name.substring(layout.base().length() + 1))
+                : layout.qualifiedName(type)
+                        .map(name -> name.substring(layout.basePackage().length() + 1))
                         .orElse(type.getSimpleName());
     }
 }

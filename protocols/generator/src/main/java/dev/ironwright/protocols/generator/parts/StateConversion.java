@@ -10,24 +10,24 @@ import java.util.stream.Collectors;
 /// Generates the host methods that convert between mutable fields and the immutable state
 /// record.
 ///
-/// @param types the type names inside the host class
-/// @param bounds the name of the bounds type
-record StateConversion(HostCode code, TypeNames types, String bounds) {
+/// @param typeNames the type names inside the host class
+/// @param boundsTypeName the name of the bounds type
+record StateConversion(HostCode hostCode, TypeNames typeNames, String boundsTypeName) {
 
     /// Returns the `perform` and `startOf` methods, each only if the host calls it.
-    List<String> outcomeMethods() {
-        var methods = new ArrayList<String>();
-        if (code.performs()) {
-            methods.add(performMethod());
+    List<String> outcomeHandlingMethods() {
+        var methodTexts = new ArrayList<String>();
+        if (hostCode.performs()) {
+            methodTexts.add(performMethodCode());
         }
-        if (code.start().performs()) {
-            methods.add(startOfMethod());
+        if (hostCode.start().performs()) {
+            methodTexts.add(startOfMethodCode());
         }
-        return methods;
+        return methodTexts;
     }
 
-    private String performMethod() {
-        var role = code.role();
+    private String performMethodCode() {
+        var role = hostCode.role();
         return """
         /// Applies an action's outcome to this host.
         private @Step@ perform(Outcome<@State@> outcome, @Choice@ choice) {
@@ -47,44 +47,44 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
         }\
         """
                 .replace("@become@", role.hasFields() ? "become(next);" : role.whole() + " = next;")
-                .replace("@Step@", types.runtime("Step"))
-                .replace("@Choice@", types.runtime("Choice"))
+                .replace("@Step@", typeNames.runtime("Step"))
+                .replace("@Choice@", typeNames.runtime("Choice"))
                 .replace("@State@", role.stateType())
                 .replace("@out@", role.out());
     }
 
-    private String startOfMethod() {
-        var role = code.role();
+    private String startOfMethodCode() {
+        var role = hostCode.role();
         var parameters = new ArrayList<>(List.of("Local " + role.at()));
         var constructorArguments = new ArrayList<>(List.of(role.at()));
-        if (code.sends()) {
+        if (hostCode.sends()) {
             parameters.add(outboxParameter());
             constructorArguments.add(role.out());
         }
-        if (role.looksAtBounds(bounds)) {
-            parameters.add(bounds + " " + role.bounds());
+        if (role.looksAtBounds(boundsTypeName)) {
+            parameters.add(boundsTypeName + " " + role.bounds());
             constructorArguments.add(role.bounds());
         }
-        var recursiveArguments = new ArrayList<>(constructorArguments);
-        if (!code.sends()) {
+        var recursiveCallArguments = new ArrayList<>(constructorArguments);
+        if (!hostCode.sends()) {
             parameters.add(outboxParameter());
-            recursiveArguments.add(role.out());
+            recursiveCallArguments.add(role.out());
         }
-        return startOfMethod(
+        return startOfMethodCode(
                 String.join(", ", parameters),
                 String.join(", ", constructorArguments),
-                String.join(", ", recursiveArguments));
+                String.join(", ", recursiveCallArguments));
     }
 
     private String outboxParameter() {
-        return types.runtime("Outbox") + " " + code.role().out();
+        return typeNames.runtime("Outbox") + " " + hostCode.role().out();
     }
 
     /// Generates the `startOf` method, which creates a host from the outcome that defines its
     /// initial state. Each argument is a comma-separated list in Java syntax.
-    private String startOfMethod(
-            String parameters, String constructorArguments, String recursiveArguments) {
-        var role = code.role();
+    private String startOfMethodCode(
+            String parameters, String constructorArguments, String recursiveCallArguments) {
+        var role = hostCode.role();
         return """
         /// Creates a host from the outcome that defines its initial state.
         private static @Host@ startOf(
@@ -105,36 +105,37 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
         """
                 .replace("@Host@", role.host())
                 .replace("@given@", parameters)
-                .replace("@again@", recursiveArguments)
+                .replace("@again@", recursiveCallArguments)
                 .replace("@passed@", constructorArguments)
-                .replace("@Choice@", types.runtime("Choice"))
+                .replace("@Choice@", typeNames.runtime("Choice"))
                 .replace("@State@", role.stateType())
                 .replace("@out@", role.out());
     }
 
     /// Returns `snapshot` and `become`, each only if the host calls it.
-    List<String> stateMethods() {
-        var methods = new ArrayList<String>();
-        if (code.takesSnapshot()) {
-            methods.add(snapshotMethod());
+    List<String> stateConversionMethods() {
+        var methodTexts = new ArrayList<String>();
+        if (hostCode.takesSnapshot()) {
+            methodTexts.add(snapshotMethodCode());
         }
-        if (code.replacesState()) {
-            methods.add(becomeMethod());
+        if (hostCode.replacesState()) {
+            methodTexts.add(becomeMethodCode());
         }
-        return methods;
+        return methodTexts;
     }
 
-    private String snapshotMethod() {
-        var role = code.role();
+    private String snapshotMethodCode() {
+        var role = hostCode.role();
         return "private %s snapshot() {\n    return new %s(%s);\n}"
                 .formatted(role.stateType(), role.stateType(), String.join(", ", role.fields()));
     }
 
-    private String becomeMethod() {
-        var role = code.role();
+    private String becomeMethodCode() {
+        var role = hostCode.role();
         var assignments =
                 role.fields().stream()
-                        .map(field -> "    this.%s = next.%s();".formatted(field, field))
+                        .map(fieldName ->
+                                "    this.%s = next.%s();".formatted(fieldName, fieldName))
                         .collect(Collectors.joining("\n"));
         return "private void become(%s next) {\n%s\n}".formatted(role.stateType(), assignments);
     }

@@ -27,75 +27,87 @@ import java.util.zip.ZipFile;
 /// contents. Otherwise a project could silently run the checker of another build.
 ///
 /// @param version the version that the project must depend on
-/// @param files the contents of each file, by its path in the project
-record BundledLibraries(String version, Map<String, byte[]> files) {
+/// @param contentsByPath the contents of each file, by its path in the project
+record BundledLibraries(String version, Map<String, byte[]> contentsByPath) {
 
-    private static final String FOLDER = "maven-repository/";
-    private static final String PARENT = "ironwright";
+    private static final String REPOSITORY_FOLDER = "maven-repository/";
+    private static final String PARENT_ARTIFACT_ID = "ironwright";
 
-    private static final Pattern OWN_ARTIFACT = Pattern.compile("<artifactId>(ironwright-[^<]+)<");
+    private static final Pattern IRONWRIGHT_ARTIFACT_ID =
+            Pattern.compile("<artifactId>(ironwright-[^<]+)<");
 
-    private static final Pattern ANY_DEPENDENCY =
+    private static final Pattern DEPENDENCY_ELEMENT =
             Pattern.compile("(?s)<dependency>.*?</dependency>");
 
     /// Collects the artifacts of an installation.
-    static BundledLibraries of(Installation installation, String release) throws IOException {
-        var app = installation.app();
-        var jars = new TreeMap<String, byte[]>();
-        var poms = new TreeMap<String, String>();
-        poms.put(PARENT, Files.readString(requireFile(app.resolve("maven/pom.xml"))));
-        collect("ironwright-junit", app, release, jars, poms);
-        var digest = Hashing.sha256().newHasher();
-        jars.values().forEach(digest::putBytes);
-        poms.values().forEach(pom -> digest.putString(pom, UTF_8));
-        var version = release + "-" + digest.hash().toString().substring(0, 12);
+    static BundledLibraries of(Installation installation, String releaseVersion)
+            throws IOException {
+        var appFolder = installation.appFolder();
+        var jarsByArtifact = new TreeMap<String, byte[]>();
+        var pomsByArtifact = new TreeMap<String, String>();
+        pomsByArtifact.put(
+                PARENT_ARTIFACT_ID,
+                Files.readString(requireFile(appFolder.resolve("maven/pom.xml"))));
+        collectArtifact(
+                "ironwright-junit", appFolder, releaseVersion, jarsByArtifact, pomsByArtifact);
+        var hasher = Hashing.sha256().newHasher();
+        jarsByArtifact.values().forEach(hasher::putBytes);
+        pomsByArtifact.values().forEach(pom -> hasher.putString(pom, UTF_8));
+        var version = releaseVersion + "-" + hasher.hash().toString().substring(0, 12);
         var libraries = new BundledLibraries(version, new LinkedHashMap<>());
         // Converted line endings would invalidate the checksums.
-        libraries.files.put(FOLDER + ".gitattributes", "* -text\n".getBytes(UTF_8));
-        jars.forEach((artifact, jar) -> libraries.add(artifact, "jar", jar));
-        poms.forEach((artifact, pom) -> {
-            var text =
+        libraries.contentsByPath.put(
+                REPOSITORY_FOLDER + ".gitattributes", "* -text\n".getBytes(UTF_8));
+        jarsByArtifact.forEach(
+                (artifactId, jarBytes) -> libraries.addArtifactFile(artifactId, "jar", jarBytes));
+        pomsByArtifact.forEach((artifactId, pom) -> {
+            var versionedPom =
                     pom.replaceFirst(
-                            Pattern.quote(versionElement(release)), versionElement(version));
-            libraries.add(artifact, "pom", text.getBytes(UTF_8));
+                            Pattern.quote(versionElement(releaseVersion)), versionElement(version));
+            libraries.addArtifactFile(artifactId, "pom", versionedPom.getBytes(UTF_8));
         });
         return libraries;
     }
 
-    private static void collect(
-            String artifact,
-            Path app,
-            String release,
-            SortedMap<String, byte[]> jars,
-            SortedMap<String, String> poms)
+    private static void collectArtifact(
+            String artifactId,
+            Path appFolder,
+            String releaseVersion,
+            SortedMap<String, byte[]> jarsByArtifact,
+            SortedMap<String, String> pomsByArtifact)
             throws IOException {
-        var name = artifact + "-" + release + ".jar";
-        var installedJar = app.resolve("lib").resolve(name);
+        var jarName = artifactId + "-" + releaseVersion + ".jar";
+        var installedJar = appFolder.resolve("lib").resolve(jarName);
         var jar =
                 Files.exists(installedJar)
                         ? installedJar
-                        : requireFile(app.resolve("maven/" + name));
-        var pom = pom(jar, artifact);
-        jars.put(artifact, Files.readAllBytes(jar));
-        poms.put(artifact, pom);
-        for (var element : ANY_DEPENDENCY.matcher(pom).results().toList()) {
-            var ownArtifactMatcher = OWN_ARTIFACT.matcher(element.group());
-            if (ownArtifactMatcher.find()
-                    && !element.group().contains("<scope>test</scope>")
-                    && !jars.containsKey(ownArtifactMatcher.group(1))) {
-                collect(ownArtifactMatcher.group(1), app, release, jars, poms);
+                        : requireFile(appFolder.resolve("maven/" + jarName));
+        var pom = readEmbeddedPom(jar, artifactId);
+        jarsByArtifact.put(artifactId, Files.readAllBytes(jar));
+        pomsByArtifact.put(artifactId, pom);
+        for (var dependencyMatch : DEPENDENCY_ELEMENT.matcher(pom).results().toList()) {
+            var artifactIdMatcher = IRONWRIGHT_ARTIFACT_ID.matcher(dependencyMatch.group());
+            if (artifactIdMatcher.find()
+                    && !dependencyMatch.group().contains("<scope>test</scope>")
+                    && !jarsByArtifact.containsKey(artifactIdMatcher.group(1))) {
+                collectArtifact(
+                        artifactIdMatcher.group(1),
+                        appFolder,
+                        releaseVersion,
+                        jarsByArtifact,
+                        pomsByArtifact);
             }
         }
     }
 
     /// Reads the POM that Maven embeds in every jar.
-    private static String pom(Path jar, String artifact) throws IOException {
+    private static String readEmbeddedPom(Path jar, String artifactId) throws IOException {
         try (var zip = new ZipFile(jar.toFile())) {
-            var entry = zip.getEntry("META-INF/maven/dev.ironwright/" + artifact + "/pom.xml");
-            if (entry == null) {
+            var pomEntry = zip.getEntry("META-INF/maven/dev.ironwright/" + artifactId + "/pom.xml");
+            if (pomEntry == null) {
                 throw missingLibraryError("the POM in " + jar);
             }
-            return new String(zip.getInputStream(entry).readAllBytes(), UTF_8);
+            return new String(zip.getInputStream(pomEntry).readAllBytes(), UTF_8);
         }
     }
 
@@ -115,13 +127,13 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         return "<version>" + version + "</version>";
     }
 
-    private void add(String artifact, String extension, byte[] content) {
+    private void addArtifactFile(String artifactId, String extension, byte[] content) {
         var path =
-                FOLDER
+                REPOSITORY_FOLDER
                         + "dev/ironwright/%1$s/%2$s/%1$s-%2$s.%3$s"
-                                .formatted(artifact, version, extension);
-        files.put(path, content);
-        files.put(path + ".sha1", sha1(content).getBytes(UTF_8));
+                                .formatted(artifactId, version, extension);
+        contentsByPath.put(path, content);
+        contentsByPath.put(path + ".sha1", sha1(content).getBytes(UTF_8));
     }
 
     /// Returns the SHA-1 checksum in hexadecimal. Maven warns about artifacts that have no

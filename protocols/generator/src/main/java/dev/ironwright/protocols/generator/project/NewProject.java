@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 /// A starter Maven project with a small correct protocol, a seeded bug, and a test for each.
 public final class NewProject {
 
-    private static final String MAIN = "src/main/java/protocol/";
-    private static final String TEST = "src/test/java/protocol/";
+    private static final String MAIN_SOURCE_FOLDER = "src/main/java/protocol/";
+    private static final String TEST_SOURCE_FOLDER = "src/test/java/protocol/";
 
     private final Template template;
-    private final String type;
-    private final Map<String, String> texts;
+    private final String protocolClassName;
+    private final Map<String, String> textsByPath;
     private final BundledLibraries libraries;
 
     /// Creates the project in memory. If this process runs from a package or a built checkout, the
@@ -33,91 +33,104 @@ public final class NewProject {
         this(name, template, version, Installation.current());
     }
 
-    NewProject(ProjectName name, Template template, String version, Optional<Installation> source)
+    NewProject(
+            ProjectName name,
+            Template template,
+            String version,
+            Optional<Installation> installation)
             throws IOException {
         this.template = template;
         libraries =
-                source.isPresent()
-                        ? BundledLibraries.of(source.get(), version)
+                installation.isPresent()
+                        ? BundledLibraries.of(installation.get(), version)
                         : new BundledLibraries(version, Map.of());
-        var protocol = read(template.label() + "/" + template.type() + ".java");
-        var test = read("TicketTest.java");
-        type = avoidNameClash(name.type(), protocol + test);
-        var bug = "." + template.bug() + ".variant";
-        var variant = read(template.label() + "/" + template.type() + bug);
-        texts = new LinkedHashMap<>();
-        texts.put("pom.xml", fillTemplate("pom.xml", name));
-        texts.put("README.md", fillTemplate("README.md", name));
-        texts.put(".mvn/maven.config", read("maven.config"));
-        texts.put(".gitignore", read("gitignore"));
-        texts.put(source(), renameProtocol(protocol));
-        texts.put(MAIN + type + bug, renameProtocol(variant));
-        texts.put(
-                TEST + type + "Test.java",
-                test.replace("Ticket", type).replace(Template.MESSAGES.bug(), template.bug()));
+        var protocolSource =
+                readTemplateFile(template.label() + "/" + template.className() + ".java");
+        var testSource = readTemplateFile("TicketTest.java");
+        protocolClassName = avoidNameClash(name.className(), protocolSource + testSource);
+        var variantSuffix = "." + template.seededBugName() + ".variant";
+        var variantText =
+                readTemplateFile(template.label() + "/" + template.className() + variantSuffix);
+        textsByPath = new LinkedHashMap<>();
+        textsByPath.put("pom.xml", fillTemplate("pom.xml", name));
+        textsByPath.put("README.md", fillTemplate("README.md", name));
+        textsByPath.put(".mvn/maven.config", readTemplateFile("maven.config"));
+        textsByPath.put(".gitignore", readTemplateFile("gitignore"));
+        textsByPath.put(source(), renameProtocol(protocolSource));
+        textsByPath.put(
+                MAIN_SOURCE_FOLDER + protocolClassName + variantSuffix,
+                renameProtocol(variantText));
+        textsByPath.put(
+                TEST_SOURCE_FOLDER + protocolClassName + "Test.java",
+                testSource
+                        .replace("Ticket", protocolClassName)
+                        .replace(Template.MESSAGES.seededBugName(), template.seededBugName()));
     }
 
     /// The path of the protocol in the project.
     public String source() {
-        return MAIN + type + ".java";
+        return MAIN_SOURCE_FOLDER + protocolClassName + ".java";
     }
 
     /// The text of each file except the libraries, by its path in the project.
     public Map<String, String> texts() {
-        return Collections.unmodifiableMap(texts);
+        return Collections.unmodifiableMap(textsByPath);
     }
 
     /// The contents of all files, including the libraries, by their paths in the project.
     public Map<String, byte[]> files() {
-        var files = new LinkedHashMap<String, byte[]>();
-        texts.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
-        files.putAll(libraries.files());
-        return files;
+        var contentsByPath = new LinkedHashMap<String, byte[]>();
+        textsByPath.forEach(
+                (path, text) -> contentsByPath.put(path, text.getBytes(StandardCharsets.UTF_8)));
+        contentsByPath.putAll(libraries.contentsByPath());
+        return contentsByPath;
     }
 
     /// Returns whether the project includes Ironwright's libraries.
     public boolean includesLibraries() {
-        return !libraries.files().isEmpty();
+        return !libraries.contentsByPath().isEmpty();
     }
 
     /// Writes the files.
     public void writeTo(Path folder) throws IOException {
-        for (var file : files().entrySet()) {
-            var path = folder.resolve(file.getKey());
+        for (var fileEntry : files().entrySet()) {
+            var path = folder.resolve(fileEntry.getKey());
             Files.createDirectories(path.getParent());
-            Files.write(path, file.getValue());
+            Files.write(path, fileEntry.getValue());
         }
     }
 
     /// Returns the class name, prefixed with `My` if the template already uses that name, such
     /// as `Message`.
-    private String avoidNameClash(String name, String code) {
-        return !name.equals(template.type()) && wholeWordPattern(name).matcher(code).find()
-                ? "My" + name
-                : name;
+    private String avoidNameClash(String className, String templateSource) {
+        return !className.equals(template.className())
+                        && wholeWordPattern(className).matcher(templateSource).find()
+                ? "My" + className
+                : className;
     }
 
     private String renameProtocol(String text) {
-        return wholeWordPattern(template.type()).matcher(text).replaceAll(type);
+        return wholeWordPattern(template.className()).matcher(text).replaceAll(protocolClassName);
     }
 
     private static Pattern wholeWordPattern(String name) {
         return Pattern.compile("\\b" + name + "\\b");
     }
 
-    private String fillTemplate(String file, ProjectName name) throws IOException {
-        return read(file)
+    private String fillTemplate(String fileName, ProjectName name) throws IOException {
+        return readTemplateFile(fileName)
                 .replace("{{version}}", libraries.version())
-                .replace("{{class}}", type)
-                .replace("{{bug}}", template.bug())
-                .replace("{{artifact}}", name.artifact());
+                .replace("{{class}}", protocolClassName)
+                .replace("{{bug}}", template.seededBugName())
+                .replace("{{artifact}}", name.artifactId());
     }
 
-    private static String read(String file) throws IOException {
-        try (var stream = NewProject.class.getResourceAsStream(file)) {
+    private static String readTemplateFile(String fileName) throws IOException {
+        try (var stream = NewProject.class.getResourceAsStream(fileName)) {
             if (stream == null) {
                 throw new FileNotFoundException(
-                        "a project template is missing; reinstall Ironwright to restore " + file);
+                        "a project template is missing; reinstall Ironwright to restore "
+                                + fileName);
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         }

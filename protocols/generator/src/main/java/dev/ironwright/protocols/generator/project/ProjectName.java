@@ -14,20 +14,21 @@ import java.util.stream.Collectors;
 public record ProjectName(List<String> words) {
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
-    private static final Pattern NON_ASCII = Pattern.compile("[\\p{L}\\p{N}&&[^a-zA-Z0-9]]");
+    private static final Pattern NON_ASCII_ALPHANUMERIC =
+            Pattern.compile("[\\p{L}\\p{N}&&[^a-zA-Z0-9]]");
 
     /// Parses a folder name, dropping accents and punctuation.
     ///
     /// @throws IllegalArgumentException if no Java class name can be derived from it
     public static ProjectName of(String name) {
-        var unaccented =
+        var unaccentedName =
                 ACCENTS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
         var words =
-                Arrays.stream(unaccented.split("[^\\p{L}\\p{N}]+"))
+                Arrays.stream(unaccentedName.split("[^\\p{L}\\p{N}]+"))
                         .filter(word -> !word.isEmpty())
                         .toList();
         if (words.isEmpty()
-                || NON_ASCII.matcher(unaccented).find()
+                || NON_ASCII_ALPHANUMERIC.matcher(unaccentedName).find()
                 || !Character.isLetter(words.getFirst().charAt(0))) {
             throw new IllegalArgumentException(
                     "cannot derive a Java class name from '"
@@ -38,14 +39,14 @@ public record ProjectName(List<String> words) {
     }
 
     /// The name of a class, such as `MyLock`.
-    String type() {
+    String className() {
         return words.stream()
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
                 .collect(Collectors.joining());
     }
 
     /// The name of a Maven artifact, such as `my-lock`.
-    String artifact() {
+    String artifactId() {
         return String.join("-", words).toLowerCase(Locale.ROOT);
     }
 }

@@ -13,22 +13,22 @@ public enum Template {
     /// Agreement by a majority.
     PAXOS("Paxos", "forgets-vote");
 
-    private final String type;
-    private final String bug;
+    private final String className;
+    private final String seededBugName;
 
-    /// @param type the name of the protocol's class in the template
-    /// @param bug the name of its seeded bug
-    Template(String type, String bug) {
-        this.type = type;
-        this.bug = bug;
+    /// @param className the name of the protocol's class in the template
+    /// @param seededBugName the name of its seeded bug
+    Template(String className, String seededBugName) {
+        this.className = className;
+        this.seededBugName = seededBugName;
     }
 
-    String type() {
-        return type;
+    String className() {
+        return className;
     }
 
-    String bug() {
-        return bug;
+    String seededBugName() {
+        return seededBugName;
     }
 
     /// The name on the command line.

@@ -26,8 +26,8 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     }
 
     /// Creates a doc comment with the given description.
-    public static Doc of(String... prose) {
-        return new Doc(List.of(prose), Map.of());
+    public static Doc of(String... descriptionLines) {
+        return new Doc(List.of(descriptionLines), Map.of());
     }
 
     public boolean isEmpty() {
@@ -48,8 +48,8 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     }
 
     /// Returns this doc comment, or one with the given description if this one is empty.
-    public Doc or(String... prose) {
-        return isEmpty() ? of(prose) : this;
+    public Doc or(String... descriptionLines) {
+        return isEmpty() ? of(descriptionLines) : this;
     }
 
     /// Returns the description as `///` lines.
@@ -63,10 +63,10 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
             return this;
         }
         var lines = new ArrayList<>(prose);
-        var first = lines.getFirst();
-        lines.set(0, Character.toUpperCase(first.charAt(0)) + first.substring(1));
-        var last = lines.getLast();
-        lines.set(lines.size() - 1, last.matches(".*[.!?]") ? last : last + ".");
+        var firstLine = lines.getFirst();
+        lines.set(0, Character.toUpperCase(firstLine.charAt(0)) + firstLine.substring(1));
+        var lastLine = lines.getLast();
+        lines.set(lines.size() - 1, lastLine.matches(".*[.!?]") ? lastLine : lastLine + ".");
         return new Doc(lines, Map.of());
     }
 
@@ -76,25 +76,25 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     }
 
     private static Doc parse(Comment comment) {
-        var prose = new ArrayList<String>();
-        var parameters = new LinkedHashMap<String, List<String>>();
-        List<String> currentSection = prose;
-        for (var line : lines(comment)) {
+        var descriptionLines = new ArrayList<String>();
+        var parameterDocs = new LinkedHashMap<String, List<String>>();
+        List<String> currentSection = descriptionLines;
+        for (var line : strippedLines(comment)) {
             if (line.startsWith("@")) {
                 currentSection = new ArrayList<>();
-                var words = line.split("\\s+", 3);
-                if (words[0].equals("@param") && words.length == 3) {
-                    parameters.put(words[1], currentSection);
-                    line = words[2];
+                var tagTokens = line.split("\\s+", 3);
+                if (tagTokens[0].equals("@param") && tagTokens.length == 3) {
+                    parameterDocs.put(tagTokens[1], currentSection);
+                    line = tagTokens[2];
                 }
             }
-            currentSection.add(parameters.isEmpty() ? line : line.strip());
+            currentSection.add(parameterDocs.isEmpty() ? line : line.strip());
         }
-        parameters.replaceAll((_, lines) -> trimBlankLines(lines));
-        return new Doc(trimBlankLines(prose), parameters);
+        parameterDocs.replaceAll((_, lines) -> trimBlankLines(lines));
+        return new Doc(trimBlankLines(descriptionLines), parameterDocs);
     }
 
-    private static List<String> lines(Comment comment) {
+    private static List<String> strippedLines(Comment comment) {
         return comment.asString()
                 .lines()
                 .map(line -> line.strip().replaceFirst("^(/{3} ?|/\\*\\* ?|\\*/|\\* ?)", ""))
@@ -103,15 +103,15 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     }
 
     private static List<String> trimBlankLines(List<String> lines) {
-        int first = 0;
-        int last = lines.size();
-        while (first < last && lines.get(first).isEmpty()) {
-            first++;
+        int startIndex = 0;
+        int endIndex = lines.size();
+        while (startIndex < endIndex && lines.get(startIndex).isEmpty()) {
+            startIndex++;
         }
-        while (last > first && lines.get(last - 1).isEmpty()) {
-            last--;
+        while (endIndex > startIndex && lines.get(endIndex - 1).isEmpty()) {
+            endIndex--;
         }
-        return List.copyOf(lines.subList(first, last));
+        return List.copyOf(lines.subList(startIndex, endIndex));
     }
 
     /// @deprecated Use [#commentWithTags].

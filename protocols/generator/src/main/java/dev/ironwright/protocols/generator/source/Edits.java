@@ -10,14 +10,15 @@ import java.util.TreeMap;
 /// Replaces selected syntax nodes in source text, preserving all other text and formatting.
 public final class Edits {
 
-    private final Text text;
-    private final Rule rule;
+    private final Text sourceText;
+    private final Rule replacementRule;
     private final Map<Span, String> replacements =
-            new TreeMap<>(Comparator.comparingInt(Span::begin).thenComparingInt(Span::end));
+            new TreeMap<>(
+                    Comparator.comparingInt(Span::beginOffset).thenComparingInt(Span::endOffset));
 
-    private Edits(Text text, Rule rule) {
-        this.text = text;
-        this.rule = rule;
+    private Edits(Text sourceText, Rule replacementRule) {
+        this.sourceText = sourceText;
+        this.replacementRule = replacementRule;
     }
 
     /// Supplies the replacement text for syntax nodes.
@@ -28,47 +29,56 @@ public final class Edits {
         Optional<String> replace(Node node);
     }
 
-    private record Span(int begin, int end) {}
+    private record Span(int beginOffset, int endOffset) {}
 
     /// Returns the node's source text with the rule applied.
-    public static String apply(Text text, Node node, Rule rule) {
-        var edits = new Edits(text, rule);
+    public static String apply(Text sourceText, Node node, Rule replacementRule) {
+        var edits = new Edits(sourceText, replacementRule);
         edits.collectReplacements(node);
-        return edits.splice(text.begin(node), text.end(node));
+        return edits.applyReplacements(sourceText.begin(node), sourceText.end(node));
     }
 
     private void collectReplacements(Node node) {
-        var replacement = rule.replace(node);
+        var replacement = replacementRule.replace(node);
         if (replacement.isPresent()) {
-            replacements.put(new Span(text.begin(node), text.end(node)), replacement.get());
+            replacements.put(
+                    new Span(sourceText.begin(node), sourceText.end(node)), replacement.get());
         } else {
             node.getComment().ifPresent(this::collectReplacements);
             node.getChildNodes().stream()
-                    .filter(n -> n.getRange().isPresent())
+                    .filter(child -> child.getRange().isPresent())
                     .forEach(this::collectReplacements);
         }
     }
 
-    private String splice(int begin, int end) {
-        var result = new StringBuilder();
-        int position = begin;
-        for (var edit : replacements.entrySet()) {
-            var span = edit.getKey();
-            if (span.begin() >= position && span.end() <= end) {
-                result.append(text.content(), position, span.begin()).append(edit.getValue());
-                position = edit.getValue().isEmpty() ? skipSeparator(span.end(), end) : span.end();
+    private String applyReplacements(int beginOffset, int endOffset) {
+        var editedText = new StringBuilder();
+        int position = beginOffset;
+        for (var replacement : replacements.entrySet()) {
+            var span = replacement.getKey();
+            if (span.beginOffset() >= position && span.endOffset() <= endOffset) {
+                editedText
+                        .append(sourceText.content(), position, span.beginOffset())
+                        .append(replacement.getValue());
+                position =
+                        replacement.getValue().isEmpty()
+                                ? skipSeparator(span.endOffset(), endOffset)
+                                : span.endOffset();
             }
         }
-        return result.append(text.content(), position, end).toString();
+        return editedText.append(sourceText.content(), position, endOffset).toString();
     }
 
     /// Returns the offset after the whitespace that follows a deleted syntax node. Also skips
     /// a following dot, which remains when a qualifier is deleted.
-    private int skipSeparator(int offset, int end) {
-        int next = offset;
-        while (next < end && Character.isWhitespace(text.content().charAt(next))) {
-            next++;
+    private int skipSeparator(int offset, int endOffset) {
+        int nextOffset = offset;
+        while (nextOffset < endOffset
+                && Character.isWhitespace(sourceText.content().charAt(nextOffset))) {
+            nextOffset++;
         }
-        return next < end && text.content().charAt(next) == '.' ? next + 1 : next;
+        return nextOffset < endOffset && sourceText.content().charAt(nextOffset) == '.'
+                ? nextOffset + 1
+                : nextOffset;
     }
 }

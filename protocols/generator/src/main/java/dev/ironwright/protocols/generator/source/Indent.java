@@ -7,23 +7,25 @@ public final class Indent {
 
     private Indent() {}
 
-    /// Removes up to `spaces` leading spaces from every line but the first.
-    public static String stripContinuationLines(String text, int spaces) {
+    /// Removes up to `spaceCount` leading spaces from every line but the first.
+    public static String stripContinuationLines(String text, int spaceCount) {
         var lines = text.split("\n", -1);
         for (int i = 1; i < lines.length; i++) {
-            lines[i] = unindentLine(lines[i], spaces);
+            lines[i] = unindentLine(lines[i], spaceCount);
         }
         return String.join("\n", lines);
     }
 
-    /// Indents every line but the first by `spaces` spaces.
-    public static String continuationLines(String text, int spaces) {
-        return text.replaceAll("\n(?=[^\n])", "\n" + " ".repeat(spaces));
+    /// Indents every line but the first by `spaceCount` spaces.
+    public static String continuationLines(String text, int spaceCount) {
+        return text.replaceAll("\n(?=[^\n])", "\n" + " ".repeat(spaceCount));
     }
 
-    /// Indents every line by `spaces` spaces.
-    public static String allLines(int spaces, String text) {
-        return text.isEmpty() ? text : (" ".repeat(spaces) + continuationLines(text, spaces));
+    /// Indents every line by `spaceCount` spaces.
+    public static String allLines(int spaceCount, String text) {
+        return text.isEmpty()
+                ? text
+                : (" ".repeat(spaceCount) + continuationLines(text, spaceCount));
     }
 
     /// Returns a block that contains the statements.
@@ -31,34 +33,34 @@ public final class Indent {
         return "{\n" + allLines(4, String.join("\n", statements)) + "\n}";
     }
 
-    private static String unindentLine(String line, int spaces) {
-        int removedSpaces = 0;
-        while (removedSpaces < spaces
-                && removedSpaces < line.length()
-                && line.charAt(removedSpaces) == ' ') {
-            removedSpaces++;
+    private static String unindentLine(String line, int spaceCount) {
+        int removedSpaceCount = 0;
+        while (removedSpaceCount < spaceCount
+                && removedSpaceCount < line.length()
+                && line.charAt(removedSpaceCount) == ' ') {
+            removedSpaceCount++;
         }
-        return line.substring(removedSpaces);
+        return line.substring(removedSpaceCount);
     }
 
     /// @deprecated Use [#stripContinuationLines].
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public static String cut(String text, int spaces) {
-        return stripContinuationLines(text, spaces);
+    public static String cut(String text, int spaceCount) {
+        return stripContinuationLines(text, spaceCount);
     }
 
     /// @deprecated Use [#continuationLines].
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public static String hang(String text, int spaces) {
-        return continuationLines(text, spaces);
+    public static String hang(String text, int spaceCount) {
+        return continuationLines(text, spaceCount);
     }
 
     /// @deprecated Use [#allLines].
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public static String by(int spaces, String text) {
-        return allLines(spaces, text);
+    public static String by(int spaceCount, String text) {
+        return allLines(spaceCount, text);
     }
 }

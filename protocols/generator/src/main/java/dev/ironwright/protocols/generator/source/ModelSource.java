@@ -51,101 +51,124 @@ public record ModelSource(
         var topLevelTypes = new ArrayList<Declared>();
         var imports = new ArrayList<ImportDeclaration>();
         for (var file : files) {
-            var unit = parse(parser, file);
-            imports.addAll(unit.getImports());
-            for (var node : unit.getTypes()) {
-                classOf(model, unit, node)
-                        .ifPresent(type -> topLevelTypes.add(declared(node, file, type)));
+            var compilationUnit = parse(parser, file);
+            imports.addAll(compilationUnit.getImports());
+            for (var node : compilationUnit.getTypes()) {
+                loadClass(model, compilationUnit, node)
+                        .ifPresent(type -> topLevelTypes.add(toDeclared(node, file, type)));
             }
         }
-        var protocol =
-                topLevelTypes.stream().map(t -> find(t, model.type())).flatMap(Optional::stream);
+        var protocolMatches =
+                topLevelTypes.stream()
+                        .map(topLevelType -> findDeclaration(topLevelType, model.type()))
+                        .flatMap(Optional::stream);
         return of(
                 model,
-                protocol.findFirst().orElseThrow(() -> missingSourceError(model, files)),
+                protocolMatches.findFirst().orElseThrow(() -> missingSourceError(model, files)),
                 topLevelTypes,
                 imports);
     }
 
     private static ModelSource of(
             Model model,
-            Declared protocol,
+            Declared protocolClass,
             List<Declared> topLevelTypes,
             List<ImportDeclaration> imports) {
         var otherTypes =
-                topLevelTypes.stream().filter(each -> find(each, model.type()).isEmpty()).toList();
-        var homes =
+                topLevelTypes.stream()
+                        .filter(topLevelType ->
+                                findDeclaration(topLevelType, model.type()).isEmpty())
+                        .toList();
+        var protocolTypes =
                 Stream.concat(
-                                Stream.of(protocol),
-                                otherTypes.stream().filter(each -> isHome(each.type(), model)))
+                                Stream.of(protocolClass),
+                                otherTypes.stream()
+                                        .filter(topLevelType ->
+                                                isProtocolInterface(topLevelType.type(), model)))
                         .toList();
         var types =
                 Stream.concat(
-                                homes.stream().flatMap(home -> nested(home).stream()),
-                                otherTypes.stream().filter(each -> !isHome(each.type(), model)))
+                                protocolTypes.stream()
+                                        .flatMap(protocolType -> nested(protocolType).stream()),
+                                otherTypes.stream()
+                                        .filter(topLevelType ->
+                                                !isProtocolInterface(topLevelType.type(), model)))
                         .toList();
-        return new ModelSource(model, homes, types, distinctImports(imports));
+        return new ModelSource(model, protocolTypes, types, distinctImports(imports));
     }
 
     /// Removes duplicate imports, because every name lookup scans the list.
     private static List<ImportDeclaration> distinctImports(List<ImportDeclaration> imports) {
-        var texts = new HashSet<String>();
-        return imports.stream().filter(each -> texts.add(each.toString())).toList();
+        var seenImports = new HashSet<String>();
+        return imports.stream()
+                .filter(importDeclaration -> seenImports.add(importDeclaration.toString()))
+                .toList();
     }
 
-    private static boolean isHome(Class<?> type, Model model) {
+    private static boolean isProtocolInterface(Class<?> type, Model model) {
         return type.isInterface() && type.isAssignableFrom(model.type());
     }
 
     private static CompilationUnit parse(JavaParser parser, SourceFile file) {
-        var result = parser.parse(file.text());
-        return result.getResult()
-                .filter(_ -> result.isSuccessful())
-                .orElseThrow(() -> parseError(file, result.getProblems()));
+        var parseResult = parser.parse(file.text());
+        return parseResult
+                .getResult()
+                .filter(_ -> parseResult.isSuccessful())
+                .orElseThrow(() -> parseError(file, parseResult.getProblems()));
     }
 
     private static Ungeneratable parseError(SourceFile file, List<Problem> problems) {
-        var problem = problems.getFirst().getVerboseMessage().lines().findFirst().orElse("");
+        var problemMessage = problems.getFirst().getVerboseMessage().lines().findFirst().orElse("");
         return new Ungeneratable(
-                "the code generator cannot parse %s: %s; if an enum".formatted(file.name(), problem)
+                "the code generator cannot parse %s: %s; if an enum"
+                                .formatted(file.name(), problemMessage)
                         + " is declared inside a method, move it out");
     }
 
-    private static Declared declared(TypeDeclaration<?> node, SourceFile file, Class<?> type) {
+    private static Declared toDeclared(TypeDeclaration<?> node, SourceFile file, Class<?> type) {
         return new Declared(node, Text.of(file.name(), file.text()), type);
     }
 
-    private static Optional<Class<?>> classOf(
-            Model model, CompilationUnit unit, TypeDeclaration<?> node) {
-        var inPackage = unit.getPackageDeclaration().map(p -> p.getNameAsString() + ".").orElse("");
+    private static Optional<Class<?>> loadClass(
+            Model model, CompilationUnit compilationUnit, TypeDeclaration<?> node) {
+        var packagePrefix =
+                compilationUnit
+                        .getPackageDeclaration()
+                        .map(packageDeclaration -> packageDeclaration.getNameAsString() + ".")
+                        .orElse("");
         try {
             var loader = model.type().getClassLoader();
-            return Optional.of(Class.forName(inPackage + node.getNameAsString(), false, loader));
+            return Optional.of(
+                    Class.forName(packagePrefix + node.getNameAsString(), false, loader));
         } catch (ClassNotFoundException _) {
             return Optional.empty();
         }
     }
 
     /// Searches a declaration and its nested types for the declaration of the class.
-    private static Optional<Declared> find(Declared outer, Class<?> type) {
-        return outer.type() == type
-                ? Optional.of(outer)
-                : nested(outer).stream().flatMap(each -> find(each, type).stream()).findFirst();
+    private static Optional<Declared> findDeclaration(Declared outerType, Class<?> type) {
+        return outerType.type() == type
+                ? Optional.of(outerType)
+                : nested(outerType).stream()
+                        .flatMap(nestedType -> findDeclaration(nestedType, type).stream())
+                        .findFirst();
     }
 
     /// Returns the types that are declared directly in the given type.
-    public static List<Declared> nested(Declared outer) {
-        return outer.node().getMembers().stream()
+    public static List<Declared> nested(Declared outerType) {
+        return outerType.node().getMembers().stream()
                 .filter(TypeDeclaration.class::isInstance)
-                .flatMap(member -> nested(outer, (TypeDeclaration<?>) member).stream())
+                .flatMap(member ->
+                        nestedDeclaration(outerType, (TypeDeclaration<?>) member).stream())
                 .toList();
     }
 
-    private static Optional<Declared> nested(Declared outer, TypeDeclaration<?> member) {
-        return Arrays.stream(outer.type().getDeclaredClasses())
+    private static Optional<Declared> nestedDeclaration(
+            Declared outerType, TypeDeclaration<?> member) {
+        return Arrays.stream(outerType.type().getDeclaredClasses())
                 .filter(type -> type.getSimpleName().equals(member.getNameAsString()))
                 .findFirst()
-                .map(type -> new Declared(member, outer.text(), type));
+                .map(type -> new Declared(member, outerType.text(), type));
     }
 
     private static Ungeneratable missingSourceError(Model model, List<SourceFile> files) {
@@ -159,12 +182,14 @@ public record ModelSource(
 
     /// Returns the declaration of a class at any nesting depth.
     public Optional<Declared> find(Class<?> type) {
-        return types.stream().flatMap(each -> find(each, type).stream()).findFirst();
+        return types.stream()
+                .flatMap(declaredType -> findDeclaration(declaredType, type).stream())
+                .findFirst();
     }
 
     /// Returns the element of [#types] with this simple name, if any.
     public Optional<Declared> type(String name) {
-        return types.stream().filter(each -> each.name().equals(name)).findFirst();
+        return types.stream().filter(declaredType -> declaredType.name().equals(name)).findFirst();
     }
 
     /// The declaration of an action.
@@ -183,7 +208,7 @@ public record ModelSource(
     /// Returns whether the node declares the protocol class or an interface that it
     /// implements.
     public boolean isHome(Node type) {
-        return homes.stream().anyMatch(home -> Nodes.same(home.node(), type));
+        return homes.stream().anyMatch(protocolType -> Nodes.same(protocolType.node(), type));
     }
 
     /// Returns whether this is the name of the protocol class or an interface that it
@@ -196,14 +221,16 @@ public record ModelSource(
 
     /// The methods of the protocol class and of the interfaces that it implements.
     public List<MethodDeclaration> methods() {
-        return homes.stream().flatMap(home -> home.methods().stream()).toList();
+        return homes.stream().flatMap(protocolType -> protocolType.methods().stream()).toList();
     }
 
     /// Returns the source order of actions: by file, then by position in the file.
     public Comparator<Declared> order() {
-        var files = homes.stream().map(home -> home.text().file()).distinct().toList();
-        return Comparator.<Declared>comparingInt(each -> files.indexOf(each.text().file()))
-                .thenComparingInt(each -> each.text().begin(each.node()));
+        var fileNames =
+                homes.stream().map(protocolType -> protocolType.text().file()).distinct().toList();
+        return Comparator.<Declared>comparingInt(
+                        declaredType -> fileNames.indexOf(declaredType.text().file()))
+                .thenComparingInt(declaredType -> declaredType.text().begin(declaredType.node()));
     }
 
     /// Resolves a simple name that is imported from an enclosing model type.
@@ -211,42 +238,52 @@ public record ModelSource(
         return type(name).isPresent()
                 ? Optional.empty()
                 : imports.stream()
-                        .filter(each -> !each.isStatic() && !each.isModule())
-                        .filter(each -> each.isAsterisk() || isNamed(each, name))
-                        .map(each -> each.getNameAsString() + (each.isAsterisk() ? "." + name : ""))
-                        .flatMap(qualifiedName -> nested(qualifiedName).stream())
+                        .filter(importDeclaration ->
+                                !importDeclaration.isStatic() && !importDeclaration.isModule())
+                        .filter(importDeclaration ->
+                                importDeclaration.isAsterisk()
+                                        || importsSimpleName(importDeclaration, name))
+                        .map(importDeclaration ->
+                                importDeclaration.getNameAsString()
+                                        + (importDeclaration.isAsterisk() ? "." + name : ""))
+                        .flatMap(qualifiedName -> findNestedClass(qualifiedName).stream())
                         .findFirst();
     }
 
-    private static boolean isNamed(ImportDeclaration each, String name) {
-        return each.getName().getIdentifier().equals(name);
+    private static boolean importsSimpleName(ImportDeclaration importDeclaration, String name) {
+        return importDeclaration.getName().getIdentifier().equals(name);
     }
 
     /// Returns the class with the given canonical name, if it is nested in one of the model's
     /// types.
-    private Optional<Class<?>> nested(String qualifiedName) {
+    private Optional<Class<?>> findNestedClass(String qualifiedName) {
         return types.stream()
                 .map(Declared::type)
                 .filter(type -> qualifiedName.startsWith(type.getCanonicalName() + "."))
                 .flatMap(type ->
-                        nested(type).filter(n -> n.getCanonicalName().equals(qualifiedName)))
+                        allNestedClasses(type)
+                                .filter(nestedClass ->
+                                        nestedClass.getCanonicalName().equals(qualifiedName)))
                 .findFirst();
     }
 
-    private static Stream<Class<?>> nested(Class<?> type) {
+    private static Stream<Class<?>> allNestedClasses(Class<?> type) {
         return Arrays.stream(type.getDeclaredClasses())
-                .flatMap(each -> Stream.concat(Stream.of(each), nested(each)));
+                .flatMap(nestedClass ->
+                        Stream.concat(Stream.of(nestedClass), allNestedClasses(nestedClass)));
     }
 
     /// Returns the element of [#types] that is or encloses the class.
     public Optional<Declared> outermost(Class<?> type) {
-        return types.stream().filter(each -> find(each, type).isPresent()).findFirst();
+        return types.stream()
+                .filter(declaredType -> findDeclaration(declaredType, type).isPresent())
+                .findFirst();
     }
 
     /// Returns the given identifiers that the model imports statically from a class in
     /// another package.
-    public Stream<String> staticImports(Declared from, Set<String> identifiers) {
-        var type = from.type();
+    public Stream<String> staticImports(Declared declaringType, Set<String> identifiers) {
+        var type = declaringType.type();
         if (type.getPackageName().equals(protocol().type().getPackageName())) {
             return Stream.empty();
         }
@@ -255,18 +292,25 @@ public record ModelSource(
                 .filter(member -> Modifier.isStatic(member.getModifiers()))
                 .map(Member::getName)
                 .filter(identifiers::contains)
-                .filter(name -> imports.stream().anyMatch(each -> importsMember(each, type, name)));
+                .filter(name ->
+                        imports.stream()
+                                .anyMatch(importDeclaration ->
+                                        importsMember(importDeclaration, type, name)));
     }
 
-    private static boolean importsMember(ImportDeclaration each, Class<?> type, String name) {
-        return each.isStatic()
-                && each.getNameAsString()
-                        .equals(type.getName() + (each.isAsterisk() ? "" : "." + name));
+    private static boolean importsMember(
+            ImportDeclaration importDeclaration, Class<?> type, String name) {
+        return importDeclaration.isStatic()
+                && importDeclaration
+                        .getNameAsString()
+                        .equals(
+                                type.getName()
+                                        + (importDeclaration.isAsterisk() ? "" : "." + name));
     }
 
     /// Returns whether the import refers to one of the model's packages.
-    public boolean isOwn(ImportDeclaration each) {
-        var name = each.getNameAsString();
+    public boolean isOwn(ImportDeclaration importDeclaration) {
+        var name = importDeclaration.getNameAsString();
         return types.stream()
                 .map(type -> type.type().getPackageName())
                 .distinct()
@@ -297,27 +341,29 @@ public record ModelSource(
     }
 
     /// Returns true if the member's name occurs outside its declaring type.
-    public boolean isUsedOutside(TypeDeclaration<?> type, String member) {
-        return compilationUnits().anyMatch(node -> mentions(node, member, type));
+    public boolean isUsedOutside(TypeDeclaration<?> type, String memberName) {
+        return compilationUnits().anyMatch(node -> mentionsName(node, memberName, type));
     }
 
-    private static boolean mentions(Node node, String member, Node excluded) {
-        if (Nodes.same(node, excluded)) {
+    private static boolean mentionsName(Node node, String memberName, Node excludedNode) {
+        if (Nodes.same(node, excludedNode)) {
             return false;
         }
-        var isName = node instanceof SimpleName name && name.getIdentifier().equals(member);
-        return isName
-                || node.getChildNodes().stream().anyMatch(each -> mentions(each, member, excluded));
+        var isMemberName =
+                node instanceof SimpleName name && name.getIdentifier().equals(memberName);
+        return isMemberName
+                || node.getChildNodes().stream()
+                        .anyMatch(child -> mentionsName(child, memberName, excludedNode));
     }
 
     /// Returns the syntax tree of each file once. Trees are compared by identity, because
     /// node equality is structural.
     private Stream<Node> compilationUnits() {
-        Set<Node> files = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<Node> compilationUnits = Collections.newSetFromMap(new IdentityHashMap<>());
         Stream.concat(homes.stream(), types.stream())
                 .map(Declared::node)
-                .forEach(node -> files.add(node.findCompilationUnit().orElseThrow()));
-        return files.stream();
+                .forEach(node -> compilationUnits.add(node.findCompilationUnit().orElseThrow()));
+        return compilationUnits.stream();
     }
 
     /// Returns the simple name of the record that configures hosts: the parameters record if

@@ -9,7 +9,7 @@ public final class Nodes {
 
     /// True when both are the same node of the same tree.
     @SuppressWarnings("ReferenceEquality")
-    public static boolean same(Node one, Node other) {
-        return one == other;
+    public static boolean same(Node firstNode, Node secondNode) {
+        return firstNode == secondNode;
     }
 }

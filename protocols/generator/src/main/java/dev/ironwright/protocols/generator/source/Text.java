@@ -13,14 +13,14 @@ import java.util.List;
 public record Text(String file, String content, List<Integer> lineStarts) {
 
     public static Text of(String file, String content) {
-        var starts = new ArrayList<Integer>();
-        starts.add(0);
+        var lineStarts = new ArrayList<Integer>();
+        lineStarts.add(0);
         for (int i = 0; i < content.length(); i++) {
             if (content.charAt(i) == '\n') {
-                starts.add(i + 1);
+                lineStarts.add(i + 1);
             }
         }
-        return new Text(file, content, List.copyOf(starts));
+        return new Text(file, content, List.copyOf(lineStarts));
     }
 
     /// Returns the offset of the node's first character.
@@ -40,12 +40,13 @@ public record Text(String file, String content, List<Integer> lineStarts) {
 
     /// Returns the indentation of the line that contains the offset.
     public int indent(int offset) {
-        int start = content.lastIndexOf('\n', offset - 1) + 1;
-        int first = start;
-        while (first < content.length() && isBlank(content.charAt(first))) {
-            first++;
+        int lineStart = content.lastIndexOf('\n', offset - 1) + 1;
+        int firstNonBlankOffset = lineStart;
+        while (firstNonBlankOffset < content.length()
+                && isBlank(content.charAt(firstNonBlankOffset))) {
+            firstNonBlankOffset++;
         }
-        return first - start;
+        return firstNonBlankOffset - lineStart;
     }
 
     /// Returns the indentation of the line in which the node begins.
@@ -55,11 +56,11 @@ public record Text(String file, String content, List<Integer> lineStarts) {
 
     /// Returns the number of the line that contains the offset, starting at 1.
     public int line(int offset) {
-        int line = 0;
-        while (line < lineStarts.size() && lineStarts.get(line) <= offset) {
-            line++;
+        int lineNumber = 0;
+        while (lineNumber < lineStarts.size() && lineStarts.get(lineNumber) <= offset) {
+            lineNumber++;
         }
-        return line;
+        return lineNumber;
     }
 
     private static boolean isBlank(char c) {

@@ -24,12 +24,12 @@ public record Copies(Map<String, String> by) {
     public static final Copies NONE = new Copies(Map.of());
 
     /// Matches expressions that create immutable collections, which need no copy.
-    private static final Pattern IMMUTABLE =
+    private static final Pattern IMMUTABLE_FACTORY_CALL =
             Pattern.compile("(List|Set|Map|Immutable\\w+)\\.(of|copyOf)\\(.*", Pattern.DOTALL);
 
     /// Analyzes the constructor. Returns empty if it does anything other than copy collections.
-    public static Optional<Copies> of(Declared state) {
-        var constructor = state.canonicalConstructor();
+    public static Optional<Copies> of(Declared stateRecord) {
+        var constructor = stateRecord.canonicalConstructor();
         if (constructor.isEmpty()) {
             return Optional.of(NONE);
         }
@@ -39,38 +39,43 @@ public record Copies(Map<String, String> by) {
     }
 
     private static Optional<Copies> ofCompactConstructor(BodyDeclaration<?> constructor) {
-        var copyingTypes = new HashMap<String, String>();
+        var copyTypesByComponent = new HashMap<String, String>();
         for (var statement :
                 ((CompactConstructorDeclaration) constructor).getBody().getStatements()) {
-            var copy = parseCopy(statement);
-            if (copy.isEmpty()) {
+            var parsedCopy = parseCopy(statement);
+            if (parsedCopy.isEmpty()) {
                 return Optional.empty();
             }
-            copyingTypes.putAll(copy.get());
+            copyTypesByComponent.putAll(parsedCopy.get());
         }
-        return Optional.of(new Copies(Map.copyOf(copyingTypes)));
+        return Optional.of(new Copies(Map.copyOf(copyTypesByComponent)));
     }
 
     /// Parses a defensive copy such as `hosts = Set.copyOf(hosts);` into a one-entry map, here
     /// from `hosts` to `Set`. Returns empty for any other statement.
     private static Optional<Map<String, String>> parseCopy(Statement statement) {
         return statement instanceof ExpressionStmt expression
-                        && expression.getExpression() instanceof AssignExpr assign
-                        && assign.getOperator() == AssignExpr.Operator.ASSIGN
-                        && assign.getTarget() instanceof NameExpr component
-                        && assign.getValue() instanceof MethodCallExpr call
+                        && expression.getExpression() instanceof AssignExpr assignment
+                        && assignment.getOperator() == AssignExpr.Operator.ASSIGN
+                        && assignment.getTarget() instanceof NameExpr component
+                        && assignment.getValue() instanceof MethodCallExpr call
                         && call.getNameAsString().equals("copyOf")
                         && call.getScope().filter(NameExpr.class::isInstance).isPresent()
                         && call.getArguments().size() == 1
-                        && SyntaxPatterns.isName(call.getArgument(0), component.getNameAsString())
+                        && SyntaxPatterns.isNameExpression(
+                                call.getArgument(0), component.getNameAsString())
                 ? Optional.of(Map.of(component.getNameAsString(), call.getScope().get().toString()))
                 : Optional.empty();
     }
 
     /// Wraps an expression in the defensive copy that the constructor makes of the component.
-    public String of(String component, String value) {
-        var copyingType = this.by.get(component);
-        var isImmutable = IMMUTABLE.matcher(value).matches() || value.endsWith(".toList()");
-        return copyingType == null || isImmutable ? value : copyingType + ".copyOf(" + value + ")";
+    public String of(String componentName, String valueText) {
+        var copyTypeName = this.by.get(componentName);
+        var isImmutable =
+                IMMUTABLE_FACTORY_CALL.matcher(valueText).matches()
+                        || valueText.endsWith(".toList()");
+        return copyTypeName == null || isImmutable
+                ? valueText
+                : copyTypeName + ".copyOf(" + valueText + ")";
     }
 }

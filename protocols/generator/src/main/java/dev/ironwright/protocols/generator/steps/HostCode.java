@@ -54,63 +54,68 @@ public record HostCode(
     }
 
     /// Names of methods that every host may have.
-    static final Set<String> RESERVED_METHODS =
+    static final Set<String> RESERVED_METHOD_NAMES =
             Set.of("snapshot", "become", "perform", "startOf", "initial", "toString");
 
     /// Generates the members for a role.
     ///
-    /// @param verbatimActions the actions to copy instead of rewriting
+    /// @param verbatimActionNames the actions to copy instead of rewriting
     /// @throws Ungeneratable if an action or the initial state has an unsupported form
     public static HostCode of(
-            ModelSource model, Role role, TypeNames types, Set<String> verbatimActions) {
-        var helpers =
-                new Helpers(role, types.inside(role), model.bounds(), usedMethodNames(model, role));
+            ModelSource model, Role role, TypeNames typeNames, Set<String> verbatimActionNames) {
+        var helperMethods =
+                new HelperMethodRegistry(
+                        role, typeNames.inside(role), model.bounds(), usedMethodNames(model, role));
         var actions = new ArrayList<ActionText>();
         var constants = new LinkedHashSet<String>();
-        var emitted = new Emitted();
+        var emittedEffects = new EmittedEffects();
         for (var action : role.actions()) {
-            var text = action(action, helpers, verbatimActions.contains(action.name()));
-            actions.add(text);
-            emitted.add(helpers.emitted());
-            if (text.rule().isEmpty()) {
-                constants.addAll(constants(action, helpers));
+            var actionText =
+                    generateActionMethod(
+                            action, helperMethods, verbatimActionNames.contains(action.name()));
+            actions.add(actionText);
+            emittedEffects.add(helperMethods.currentEffects());
+            if (actionText.rule().isEmpty()) {
+                constants.addAll(copiedConstants(action, helperMethods));
             }
         }
-        var calledHelpers = usedHelpers(actions, helpers);
-        calledHelpers.forEach(helper -> emitted.add(helpers.emitted(helper)));
-        var sends = emitted.appliesOutcome || emitted.sends;
+        var calledHelpers = usedHelpers(actions, helperMethods);
+        calledHelpers.forEach(helper -> emittedEffects.add(helperMethods.effectsOf(helper)));
+        var sendsPackets = emittedEffects.appliesOutcome || emittedEffects.sendsPackets;
         return new HostCode(
                 role,
-                new Starts(model, helpers, sends).generate(),
+                new HostFactoryGenerator(model, helperMethods, sendsPackets).generate(),
                 List.copyOf(actions),
                 List.copyOf(constants),
-                calledHelpers.stream().map(Helper::text).toList(),
-                emitted.appliesOutcome,
-                sends,
-                emitted.takesSnapshot,
-                emitted.replacesState || emitted.appliesOutcome,
-                Set.copyOf(emitted.assigned));
+                calledHelpers.stream().map(HelperMethod::methodSource).toList(),
+                emittedEffects.appliesOutcome,
+                sendsPackets,
+                emittedEffects.takesSnapshot,
+                emittedEffects.replacesState || emittedEffects.appliesOutcome,
+                Set.copyOf(emittedEffects.assignedFields));
     }
 
     private static Set<String> usedMethodNames(ModelSource model, Role role) {
-        var usedNames = new HashSet<>(RESERVED_METHODS);
+        var usedNames = new HashSet<>(RESERVED_METHOD_NAMES);
         usedNames.remove("initial");
         role.actions().forEach(action -> usedNames.add(Names.method(action.name())));
         model.methods().forEach(method -> usedNames.add(method.getNameAsString()));
         return usedNames;
     }
 
-    private static ActionText action(Declared action, Helpers helpers, boolean copyVerbatim) {
-        var step = stepMethod(action);
-        var name = Names.method(action.name());
+    private static ActionText generateActionMethod(
+            Declared action, HelperMethodRegistry helperMethods, boolean copyVerbatim) {
+        var stepMethod = stepMethod(action);
+        var methodName = Names.method(action.name());
         if (!copyVerbatim) {
             try {
-                return new ActionMethods(helpers, action, step).generate(name);
-            } catch (Unconvertible _) {
+                return new ActionMethodGenerator(helperMethods, action, stepMethod)
+                        .generate(methodName);
+            } catch (UnconvertibleException _) {
                 // Fall back to copying the action.
             }
         }
-        return new VerbatimAction(helpers, action, step).generate(name);
+        return new VerbatimActionGenerator(helperMethods, action, stepMethod).generate(methodName);
     }
 
     private static MethodDeclaration stepMethod(Declared action) {
@@ -122,45 +127,49 @@ public record HostCode(
                                         + action.name()));
     }
 
-    private static List<String> constants(Declared action, Helpers helpers) {
+    private static List<String> copiedConstants(
+            Declared action, HelperMethodRegistry helperMethods) {
         return action.fields().stream()
                 .filter(FieldDeclaration::isStatic)
-                .map(field -> copied(action.text(), field, helpers.types()))
+                .map(field -> copied(action.text(), field, helperMethods.typeNames()))
                 .toList();
     }
 
     /// Returns the helpers that the actions call, directly or indirectly, in order of first
     /// call.
-    private static List<Helper> usedHelpers(List<ActionText> actions, Helpers helpers) {
-        var calledHelpers = new ArrayList<Helper>();
+    private static List<HelperMethod> usedHelpers(
+            List<ActionText> actions, HelperMethodRegistry helperMethods) {
+        var calledHelpers = new ArrayList<HelperMethod>();
         for (int i = 0; i < actions.size() + calledHelpers.size(); i++) {
-            var text =
+            var callerSource =
                     i < actions.size()
                             ? actions.get(i).text()
-                            : calledHelpers.get(i - actions.size()).text();
-            helpers.convertedHelpers().stream()
+                            : calledHelpers.get(i - actions.size()).methodSource();
+            helperMethods.convertedHelpers().stream()
                     .filter(helper ->
-                            firstCallIndex(text, helper) >= 0 && !calledHelpers.contains(helper))
-                    .sorted(Comparator.comparingInt(helper -> firstCallIndex(text, helper)))
+                            firstCallIndex(callerSource, helper) >= 0
+                                    && !calledHelpers.contains(helper))
+                    .sorted(Comparator.comparingInt(helper -> firstCallIndex(callerSource, helper)))
                     .forEach(calledHelpers::add);
         }
         return calledHelpers;
     }
 
     /// Returns the index of the first call of the helper in the text, or -1.
-    private static int firstCallIndex(String text, Helper helper) {
-        var name = helper.name();
-        var call =
-                Pattern.compile("(?<![.\\w])" + name + "\\(|this::" + name + "\\b").matcher(text);
-        return call.find() ? call.start() : -1;
+    private static int firstCallIndex(String callerSource, HelperMethod helper) {
+        var methodName = helper.name();
+        var callMatcher =
+                Pattern.compile("(?<![.\\w])" + methodName + "\\(|this::" + methodName + "\\b")
+                        .matcher(callerSource);
+        return callMatcher.find() ? callMatcher.start() : -1;
     }
 
     /// Returns a member's doc comment and source, with the type names of the generated code.
-    public static String copied(Text text, BodyDeclaration<?> member, TypeNames types) {
+    public static String copied(Text text, BodyDeclaration<?> member, TypeNames typeNames) {
         var lines = new ArrayList<>(Doc.of(member).commentWithTags());
         lines.add(
                 Indent.stripContinuationLines(
-                        Edits.apply(text, member, types), text.indent(member)));
+                        Edits.apply(text, member, typeNames), text.indent(member)));
         return String.join("\n", lines);
     }
 }

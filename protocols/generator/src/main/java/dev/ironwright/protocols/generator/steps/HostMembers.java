@@ -24,7 +24,7 @@ public final class HostMembers {
                 : List.of();
     }
 
-    static boolean has(Role role, String name) {
+    static boolean hasMemberNamed(Role role, String name) {
         return of(role).stream().anyMatch(member -> declares(member, name));
     }
 
@@ -34,26 +34,32 @@ public final class HostMembers {
             case MethodDeclaration method -> method.getNameAsString().equals(name);
             case TypeDeclaration<?> type -> type.getNameAsString().equals(name);
             case FieldDeclaration field ->
-                    field.getVariables().stream().anyMatch(v -> v.getNameAsString().equals(name));
+                    field.getVariables().stream()
+                            .anyMatch(variable -> variable.getNameAsString().equals(name));
             default -> false;
         };
     }
 
-    private static boolean isCopiedToHost(BodyDeclaration<?> member, String state) {
+    private static boolean isCopiedToHost(BodyDeclaration<?> member, String stateTypeName) {
         return switch (member) {
             case TypeDeclaration<?> _ -> true;
-            case MethodDeclaration method -> method.isStatic() && !mentionsType(method, state);
-            case FieldDeclaration field -> field.isStatic() && !mentionsType(field, state);
+            case MethodDeclaration method ->
+                    method.isStatic() && !mentionsType(method, stateTypeName);
+            case FieldDeclaration field -> field.isStatic() && !mentionsType(field, stateTypeName);
             default -> false;
         };
     }
 
-    private static boolean mentionsType(Node code, String state) {
-        return code.findFirst(
+    private static boolean mentionsType(Node syntaxNode, String stateTypeName) {
+        return syntaxNode
+                        .findFirst(
                                 ClassOrInterfaceType.class,
-                                type -> type.getNameAsString().equals(state))
+                                type -> type.getNameAsString().equals(stateTypeName))
                         .isPresent()
-                || code.findFirst(NameExpr.class, name -> SyntaxPatterns.isName(name, state))
+                || syntaxNode
+                        .findFirst(
+                                NameExpr.class,
+                                name -> SyntaxPatterns.isNameExpression(name, stateTypeName))
                         .isPresent();
     }
 }

@@ -14,33 +14,37 @@ import java.util.TreeSet;
 /// Finds helper method parameters that always receive the acting host's state or `Local`. The
 /// generated method reads the host's fields instead.
 ///
-/// @param state the simple name of the state type
-record ImplicitParameters(Declared action, String state) {
+/// @param stateTypeName the simple name of the state type
+record ImplicitParameters(Declared action, String stateTypeName) {
 
     /// Returns the indexes of those parameters.
-    Set<Integer> of(MethodDeclaration method) {
+    Set<Integer> indexesIn(MethodDeclaration method) {
         var droppedIndexes = new TreeSet<Integer>();
         for (int i = 0; i < method.getParameters().size(); i++) {
-            if (isImplicit(method, i, new TreeSet<>())) {
+            if (isImplicitParameter(method, i, new TreeSet<>())) {
                 droppedIndexes.add(i);
             }
         }
         return droppedIndexes;
     }
 
-    private boolean isImplicit(MethodDeclaration method, int index, Set<String> visited) {
-        var type = method.getParameter(index).getType();
+    private boolean isImplicitParameter(
+            MethodDeclaration method, int parameterIndex, Set<String> visitedParameters) {
+        var type = method.getParameter(parameterIndex).getType();
         var isStateOrLocal =
-                SyntaxPatterns.isType(type, state) || SyntaxPatterns.isType(type, "Local");
+                SyntaxPatterns.hasSimpleName(type, stateTypeName)
+                        || SyntaxPatterns.hasSimpleName(type, "Local");
         if (!isStateOrLocal || hasMethodReference(method)) {
             return false;
         }
-        if (!visited.add(method.getNameAsString() + "/" + index)) {
+        if (!visitedParameters.add(method.getNameAsString() + "/" + parameterIndex)) {
             return true;
         }
         return action.node().findAll(MethodCallExpr.class).stream()
                 .filter(call -> SyntaxPatterns.isCallOnThis(call) && isCallOf(call, method))
-                .allMatch(call -> passesImplicitArgument(call, index, type.toString(), visited));
+                .allMatch(call ->
+                        passesImplicitArgument(
+                                call, parameterIndex, type.toString(), visitedParameters));
     }
 
     private static boolean isCallOf(MethodCallExpr call, MethodDeclaration method) {
@@ -53,25 +57,35 @@ record ImplicitParameters(Declared action, String state) {
     }
 
     private boolean passesImplicitArgument(
-            MethodCallExpr call, int index, String type, Set<String> visited) {
-        return call.getArguments().size() > index
-                && SyntaxPatterns.ancestor(call, MethodDeclaration.class)
+            MethodCallExpr call,
+            int parameterIndex,
+            String typeName,
+            Set<String> visitedParameters) {
+        return call.getArguments().size() > parameterIndex
+                && SyntaxPatterns.findAncestor(call, MethodDeclaration.class)
                         .filter(caller ->
-                                isImplicitArgument(caller, call.getArgument(index), type, visited))
+                                isImplicitArgument(
+                                        caller,
+                                        call.getArgument(parameterIndex),
+                                        typeName,
+                                        visitedParameters))
                         .isPresent();
     }
 
     private boolean isImplicitArgument(
-            MethodDeclaration caller, Expression argument, String type, Set<String> visited) {
+            MethodDeclaration caller,
+            Expression argument,
+            String typeName,
+            Set<String> visitedParameters) {
         if (!(argument instanceof NameExpr name)) {
             return false;
         }
         for (int i = 0; i < caller.getParameters().size(); i++) {
             var parameter = caller.getParameter(i);
             if (parameter.getNameAsString().equals(name.getNameAsString())) {
-                return parameter.getType().toString().equals(type)
+                return parameter.getType().toString().equals(typeName)
                         && (caller.getNameAsString().equals("step")
-                                || isImplicit(caller, i, visited));
+                                || isImplicitParameter(caller, i, visitedParameters));
             }
         }
         return false;

@@ -16,26 +16,27 @@ import javax.lang.model.SourceVersion;
 public final class Names {
 
     /// The methods of `Object` that an action's method must not be named after.
-    private static final Set<String> OBJECT_METHODS =
+    private static final Set<String> OBJECT_METHOD_NAMES =
             Set.of("wait", "notify", "notifyAll", "finalize", "getClass", "clone", "toString");
 
     private Names() {}
 
     /// Returns the first unused candidate. If all are taken, appends a number to the last
     /// one.
-    public static String pick(Set<String> usedNames, String... candidates) {
-        var last = candidates[candidates.length - 1];
-        var numbered = Stream.iterate(2, n -> n + 1).map(n -> last + n);
-        return Stream.concat(Arrays.stream(candidates), numbered)
+    public static String pick(Set<String> usedNames, String... candidateNames) {
+        var lastCandidate = candidateNames[candidateNames.length - 1];
+        var numberedNames =
+                Stream.iterate(2, suffix -> suffix + 1).map(suffix -> lastCandidate + suffix);
+        return Stream.concat(Arrays.stream(candidateNames), numberedNames)
                 .filter(name -> !usedNames.contains(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /// The name of the method for an action: `grant` for `Grant`.
-    public static String method(String action) {
-        var name = decapitalized(action);
-        return SourceVersion.isKeyword(name) || OBJECT_METHODS.contains(name)
+    public static String method(String actionName) {
+        var name = decapitalized(actionName);
+        return SourceVersion.isKeyword(name) || OBJECT_METHOD_NAMES.contains(name)
                 ? name + "Step"
                 : name;
     }
@@ -49,11 +50,16 @@ public final class Names {
     }
 
     /// Returns the names of all variables that the code declares.
-    static Set<String> declaredIn(Node code) {
-        var names = new HashSet<String>();
-        code.walk(VariableDeclarator.class, each -> names.add(each.getNameAsString()));
-        code.walk(Parameter.class, each -> names.add(each.getNameAsString()));
-        code.walk(TypePatternExpr.class, each -> names.add(each.getNameAsString()));
-        return names;
+    static Set<String> variablesDeclaredIn(Node syntaxNode) {
+        var variableNames = new HashSet<String>();
+        syntaxNode.walk(
+                VariableDeclarator.class,
+                declaration -> variableNames.add(declaration.getNameAsString()));
+        syntaxNode.walk(
+                Parameter.class, declaration -> variableNames.add(declaration.getNameAsString()));
+        syntaxNode.walk(
+                TypePatternExpr.class,
+                declaration -> variableNames.add(declaration.getNameAsString()));
+        return variableNames;
     }
 }

@@ -31,77 +31,87 @@ import java.util.Set;
 /// Rewrites the return statements of a method body, preserving the rest of its source text.
 final class ReturnRewriter implements Edits.Rule {
 
-    private final Rewriter rewriter;
-    private final Ending returnConverter;
-    private final Text source;
+    private final ExpressionRewriter rewriter;
+    private final ReturnConverter returnConverter;
+    private final Text sourceText;
 
     /// The statements that yield the value of a returned switch expression.
-    private final Set<Node> yields = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Node> resultYields = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private ReturnRewriter(Rewriter rewriter, Ending returnConverter) {
+    private ReturnRewriter(ExpressionRewriter rewriter, ReturnConverter returnConverter) {
         this.rewriter = rewriter;
         this.returnConverter = returnConverter;
-        this.source = rewriter.scope().owner().text();
+        this.sourceText = rewriter.scope().declaringType().text();
     }
 
     /// A strategy for converting a returned expression into statements.
-    interface Ending {
+    interface ReturnConverter {
 
         /// Returns statements that apply the result and then exit.
-        List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter);
+        List<String> toStatements(
+                Expression returnedValue, BranchExit branchExit, ReturnRewriter returnRewriter);
 
         /// Returns a single expression that applies the result, if that is possible.
-        default Optional<String> expression(Expression result) {
+        default Optional<String> toExpression(Expression returnedValue) {
             return Optional.empty();
         }
 
         /// Returns whether the declaration is omitted, because the variable is inlined.
-        default boolean isInlined(ExpressionStmt variable) {
+        default boolean isInlined(ExpressionStmt variableDeclaration) {
             return false;
         }
 
         /// Returns the kind of exit that replaces a `return` statement.
-        default Exit exit(boolean last) {
-            return Exit.RETURN;
+        default BranchExit exitKind(boolean isLastStatement) {
+            return BranchExit.RETURN;
         }
     }
 
     /// Returns the rewritten body of a method, in braces.
-    static String body(MethodDeclaration method, Rewriter rewriter, Ending returnConverter) {
-        return body(method.getBody().orElseThrow(), rewriter, returnConverter);
+    static String rewriteBody(
+            MethodDeclaration method,
+            ExpressionRewriter rewriter,
+            ReturnConverter returnConverter) {
+        return rewriteBody(method.getBody().orElseThrow(), rewriter, returnConverter);
     }
 
-    static String body(BlockStmt body, Rewriter rewriter, Ending returnConverter) {
+    static String rewriteBody(
+            BlockStmt body, ExpressionRewriter rewriter, ReturnConverter returnConverter) {
         var returnRewriter = new ReturnRewriter(rewriter, returnConverter);
-        var text = Edits.apply(returnRewriter.source, body, returnRewriter);
+        var bodyText = Edits.apply(returnRewriter.sourceText, body, returnRewriter);
         return Indent.stripContinuationLines(
-                        text, returnRewriter.source.indent(returnRewriter.source.end(body) - 1))
+                        bodyText,
+                        returnRewriter.sourceText.indent(returnRewriter.sourceText.end(body) - 1))
                 .replaceAll("}\\s*\n\\s*else\\b", "} else")
                 .replaceAll("->\\s*\n\\s*\\{\n", "-> {\n");
     }
 
     /// Returns the statements for a body that consists of one expression.
-    static List<String> statements(Expression result, Rewriter rewriter, Ending returnConverter) {
+    static List<String> toStatements(
+            Expression returnedValue,
+            ExpressionRewriter rewriter,
+            ReturnConverter returnConverter) {
         return new ReturnRewriter(rewriter, returnConverter)
-                .convertResult(result, returnConverter.exit(true));
+                .convertResult(returnedValue, returnConverter.exitKind(true));
     }
 
     /// Converts a returned expression into statements that apply it and then exit.
-    List<String> convertResult(Expression result, Exit exit) {
-        var unwrapped = SyntaxPatterns.stripParentheses(result);
-        return switch (unwrapped) {
-            case ConditionalExpr conditional -> convertConditional(conditional, exit);
-            case SwitchExpr switchExpression -> convertSwitch(switchExpression, exit);
-            default -> returnConverter.statements(unwrapped, exit, this);
+    List<String> convertResult(Expression returnedValue, BranchExit branchExit) {
+        var unwrappedValue = SyntaxPatterns.stripParentheses(returnedValue);
+        return switch (unwrappedValue) {
+            case ConditionalExpr conditional -> convertConditional(conditional, branchExit);
+            case SwitchExpr switchExpression -> convertSwitch(switchExpression, branchExit);
+            default -> returnConverter.toStatements(unwrappedValue, branchExit, this);
         };
     }
 
-    private List<String> convertConditional(ConditionalExpr conditional, Exit exit) {
+    private List<String> convertConditional(ConditionalExpr conditional, BranchExit branchExit) {
         var lines = new ArrayList<String>();
-        var condition = "if (" + rewriter.text(conditional.getCondition()) + ") ";
-        var thenBranch = condition + Indent.braced(convertResult(conditional.getThenExpr(), exit));
-        var elseStatements = convertResult(conditional.getElseExpr(), exit);
-        if (exit == Exit.FALL_THROUGH && !elseStatements.isEmpty()) {
+        var ifHeader = "if (" + rewriter.rewrite(conditional.getCondition()) + ") ";
+        var thenBranch =
+                ifHeader + Indent.braced(convertResult(conditional.getThenExpr(), branchExit));
+        var elseStatements = convertResult(conditional.getElseExpr(), branchExit);
+        if (branchExit == BranchExit.FALL_THROUGH && !elseStatements.isEmpty()) {
             lines.add(thenBranch + " else " + Indent.braced(elseStatements));
         } else {
             lines.add(thenBranch);
@@ -110,29 +120,31 @@ final class ReturnRewriter implements Edits.Rule {
         return lines;
     }
 
-    private List<String> convertSwitch(SwitchExpr switchExpression, Exit exit) {
-        for (var entry : switchExpression.getEntries()) {
-            yields.addAll(yieldStatements(entry));
+    private List<String> convertSwitch(SwitchExpr switchExpression, BranchExit branchExit) {
+        for (var switchEntry : switchExpression.getEntries()) {
+            resultYields.addAll(yieldStatements(switchEntry));
         }
-        if (!exit.hasValue() && yields.stream().anyMatch(YieldStmt.class::isInstance)) {
-            throw new Unconvertible("a switch that uses yield cannot be converted to a statement");
+        if (!branchExit.hasValue() && resultYields.stream().anyMatch(YieldStmt.class::isInstance)) {
+            throw new UnconvertibleException(
+                    "a switch that uses yield cannot be converted to a statement");
         }
-        var text =
+        var switchText =
                 Indent.stripContinuationLines(
-                        Edits.apply(source, switchExpression, this),
-                        source.indent(switchExpression));
+                        Edits.apply(sourceText, switchExpression, this),
+                        sourceText.indent(switchExpression));
         var lines = new ArrayList<String>();
-        lines.addAll(exit.hasValue() ? exit.statements(text) : List.of(text));
-        lines.addAll(exit.hasValue() ? List.of() : exit.statements(""));
+        lines.addAll(
+                branchExit.hasValue() ? branchExit.statements(switchText) : List.of(switchText));
+        lines.addAll(branchExit.hasValue() ? List.of() : branchExit.statements(""));
         return lines;
     }
 
-    private static List<Statement> yieldStatements(SwitchEntry entry) {
+    private static List<Statement> yieldStatements(SwitchEntry switchEntry) {
         var statements = new ArrayList<Statement>();
-        if (entry.getType() == SwitchEntry.Type.EXPRESSION) {
-            statements.add(entry.getStatement(0));
+        if (switchEntry.getType() == SwitchEntry.Type.EXPRESSION) {
+            statements.add(switchEntry.getStatement(0));
         } else {
-            entry.getStatements().forEach(each -> collectYields(each, statements));
+            switchEntry.getStatements().forEach(statement -> collectYields(statement, statements));
         }
         return statements;
     }
@@ -157,7 +169,7 @@ final class ReturnRewriter implements Edits.Rule {
     @Override
     public Optional<String> replace(Node node) {
         if (hasOwnReturnScope(node)) {
-            return Optional.of(Edits.apply(source, node, rewriter));
+            return Optional.of(Edits.apply(sourceText, node, rewriter));
         }
         return switch (node) {
             case ReturnStmt exitStatement when exitStatement.getExpression().isPresent() ->
@@ -167,14 +179,16 @@ final class ReturnRewriter implements Edits.Rule {
                                     convertResult(
                                             exitStatement.getExpression().get(),
                                             exitOf(exitStatement))));
-            case YieldStmt exitStatement when yields.contains(exitStatement) ->
+            case YieldStmt exitStatement when resultYields.contains(exitStatement) ->
                     Optional.of(
                             formatReplacement(
                                     exitStatement,
-                                    convertResult(exitStatement.getExpression(), Exit.YIELD)));
-            case ExpressionStmt exitStatement when yields.contains(exitStatement) ->
-                    Optional.of(caseBody(exitStatement));
-            case ExpressionStmt variable when returnConverter.isInlined(variable) ->
+                                    convertResult(
+                                            exitStatement.getExpression(), BranchExit.YIELD)));
+            case ExpressionStmt exitStatement when resultYields.contains(exitStatement) ->
+                    Optional.of(rewriteCaseBody(exitStatement));
+            case ExpressionStmt variableDeclaration
+                    when returnConverter.isInlined(variableDeclaration) ->
                     Optional.of("");
             case BlockStmt block when isOneLineWithReturn(block) -> Optional.of(expandBlock(block));
             case IfStmt ifStatement when isUnbracedWithReturn(ifStatement) ->
@@ -186,7 +200,7 @@ final class ReturnRewriter implements Edits.Rule {
     /// Returns whether the block is written on one line and contains a `return`. Such a block
     /// must be expanded, because the `return` may be rewritten to several statements.
     private boolean isOneLineWithReturn(BlockStmt block) {
-        return !source.of(block).contains("\n")
+        return !sourceText.of(block).contains("\n")
                 && block.getAllContainedComments().isEmpty()
                 && block.findFirst(ReturnStmt.class).isPresent();
     }
@@ -199,16 +213,17 @@ final class ReturnRewriter implements Edits.Rule {
                 statements.addAll(
                         convertResult(exitStatement.getExpression().get(), exitOf(exitStatement)));
             } else {
-                var text = Edits.apply(source, statement, this);
-                statements.add(Indent.stripContinuationLines(text, source.indent(statement)));
+                var statementText = Edits.apply(sourceText, statement, this);
+                statements.add(
+                        Indent.stripContinuationLines(statementText, sourceText.indent(statement)));
             }
         }
         statements.removeIf(String::isEmpty);
-        return Indent.continuationLines(Indent.braced(statements), source.indent(block));
+        return Indent.continuationLines(Indent.braced(statements), sourceText.indent(block));
     }
 
-    private Exit exitOf(ReturnStmt exitStatement) {
-        var last =
+    private BranchExit exitOf(ReturnStmt exitStatement) {
+        var isLastStatement =
                 exitStatement
                         .getParentNode()
                         .filter(BlockStmt.class::isInstance)
@@ -219,20 +234,20 @@ final class ReturnRewriter implements Edits.Rule {
                         .flatMap(Node::getParentNode)
                         .filter(MethodDeclaration.class::isInstance)
                         .isPresent();
-        return returnConverter.exit(last);
+        return returnConverter.exitKind(isLastStatement);
     }
 
     /// Formats the statements that replace an old one, adding braces if its position requires
     /// them.
     private String formatReplacement(Statement oldStatement, List<String> statements) {
         var parent = oldStatement.getParentNode().orElseThrow();
-        var inList = parent instanceof BlockStmt || parent instanceof SwitchEntry;
+        var isInStatementList = parent instanceof BlockStmt || parent instanceof SwitchEntry;
         var commentedStatements = withComments(oldStatement, statements);
-        var text =
-                inList
+        var replacementText =
+                isInStatementList
                         ? String.join("\n", commentedStatements)
                         : Indent.braced(commentedStatements);
-        return Indent.continuationLines(text, source.indent(oldStatement));
+        return Indent.continuationLines(replacementText, sourceText.indent(oldStatement));
     }
 
     /// Returns the new statements, preceded by any comments of the old statement that would
@@ -249,17 +264,21 @@ final class ReturnRewriter implements Edits.Rule {
         return commentedStatements;
     }
 
-    private String caseBody(ExpressionStmt exitStatement) {
-        var value =
-                returnConverter.expression(
+    private String rewriteCaseBody(ExpressionStmt exitStatement) {
+        var valueText =
+                returnConverter.toExpression(
                         SyntaxPatterns.stripParentheses(exitStatement.getExpression()));
-        var entry = exitStatement.getParentNode().orElseThrow();
-        if (value.isPresent()) {
-            return Indent.continuationLines(value.get() + ";", source.indent(exitStatement));
+        var switchEntry = exitStatement.getParentNode().orElseThrow();
+        if (valueText.isPresent()) {
+            return Indent.continuationLines(
+                    valueText.get() + ";", sourceText.indent(exitStatement));
         }
-        var exit = returnConverter.exit(true).hasValue() ? Exit.YIELD : Exit.FALL_THROUGH;
-        var text = Indent.braced(convertResult(exitStatement.getExpression(), exit));
-        return Indent.continuationLines(text, source.indent(entry));
+        var branchExit =
+                returnConverter.exitKind(true).hasValue()
+                        ? BranchExit.YIELD
+                        : BranchExit.FALL_THROUGH;
+        var blockText = Indent.braced(convertResult(exitStatement.getExpression(), branchExit));
+        return Indent.continuationLines(blockText, sourceText.indent(switchEntry));
     }
 
     private boolean isUnbracedWithReturn(IfStmt ifStatement) {
@@ -279,27 +298,28 @@ final class ReturnRewriter implements Edits.Rule {
     /// Rewrites `if (…) return …;` with braces, because the `return` may become several
     /// statements.
     private String addBraces(IfStmt ifStatement) {
-        var text = new StringBuilder("if (");
-        text.append(Edits.apply(source, ifStatement.getCondition(), this)).append(") ");
-        text.append(block(ifStatement.getThenStmt(), source.indent(ifStatement)));
+        var ifText = new StringBuilder("if (");
+        ifText.append(Edits.apply(sourceText, ifStatement.getCondition(), this)).append(") ");
+        ifText.append(bracedBranch(ifStatement.getThenStmt(), sourceText.indent(ifStatement)));
         ifStatement
                 .getElseStmt()
                 .ifPresent(elseStatement ->
-                        text.append(" else ").append(elseBranch(elseStatement, ifStatement)));
-        return text.toString();
+                        ifText.append(" else ")
+                                .append(rewriteElseBranch(elseStatement, ifStatement)));
+        return ifText.toString();
     }
 
-    private String elseBranch(Statement elseStatement, IfStmt ifStatement) {
+    private String rewriteElseBranch(Statement elseStatement, IfStmt ifStatement) {
         return elseStatement instanceof IfStmt
-                ? Edits.apply(source, elseStatement, this)
-                : block(elseStatement, source.indent(ifStatement));
+                ? Edits.apply(sourceText, elseStatement, this)
+                : bracedBranch(elseStatement, sourceText.indent(ifStatement));
     }
 
-    private String block(Statement branch, int indent) {
+    private String bracedBranch(Statement branch, int indentWidth) {
         if (branch instanceof BlockStmt) {
-            return Edits.apply(source, branch, this);
+            return Edits.apply(sourceText, branch, this);
         }
-        var branchText =
+        var branchLines =
                 branch instanceof ReturnStmt exitStatement
                                 && exitStatement.getExpression().isPresent()
                         ? withComments(
@@ -308,7 +328,8 @@ final class ReturnRewriter implements Edits.Rule {
                                         exitStatement.getExpression().get(), exitOf(exitStatement)))
                         : List.of(
                                 Indent.stripContinuationLines(
-                                        Edits.apply(source, branch, this), source.indent(branch)));
-        return Indent.continuationLines(Indent.braced(branchText), indent);
+                                        Edits.apply(sourceText, branch, this),
+                                        sourceText.indent(branch)));
+        return Indent.continuationLines(Indent.braced(branchLines), indentWidth);
     }
 }

@@ -27,20 +27,20 @@ public record Role(
         String bounds,
         String whole) {
 
-    public static Role of(ModelSource model, Declared state, List<Declared> actions) {
-        var types = new HashSet<String>();
-        model.types().forEach(type -> types.add(type.name()));
-        var fields = Set.copyOf(state.componentNames());
-        var record = state.type().isRecord();
+    public static Role of(ModelSource model, Declared stateType, List<Declared> actions) {
+        var typeNames = new HashSet<String>();
+        model.types().forEach(type -> typeNames.add(type.name()));
+        var fieldNames = Set.copyOf(stateType.componentNames());
+        var isRecord = stateType.type().isRecord();
         return new Role(
-                state,
+                stateType,
                 actions,
-                record ? state.name() : Names.pick(types, state.name() + "Host"),
-                record ? Names.pick(types, "State", "Snapshot") : state.name(),
-                Names.pick(fields, "at", "here", "place"),
-                Names.pick(fields, "out", "outbox", "sending"),
-                Names.pick(fields, boundsName(model, actions), "bounds", "limits"),
-                Names.pick(fields, "state"));
+                isRecord ? stateType.name() : Names.pick(typeNames, stateType.name() + "Host"),
+                isRecord ? Names.pick(typeNames, "State", "Snapshot") : stateType.name(),
+                Names.pick(fieldNames, "at", "here", "place"),
+                Names.pick(fieldNames, "out", "outbox", "sending"),
+                Names.pick(fieldNames, boundsName(model, actions), "bounds", "limits"),
+                Names.pick(fieldNames, "state"));
     }
 
     /// Returns the name of the record component through which actions access the model's
@@ -48,7 +48,8 @@ public record Role(
     private static String boundsName(ModelSource model, List<Declared> actions) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())
-                .filter(component -> SyntaxPatterns.isType(component.getType(), model.bounds()))
+                .filter(component ->
+                        SyntaxPatterns.hasSimpleName(component.getType(), model.bounds()))
                 .map(Parameter::getNameAsString)
                 .findFirst()
                 .orElse("bounds");
@@ -72,15 +73,16 @@ public record Role(
 
     /// Returns whether the generated class has a method of this name, not counting helpers.
     boolean hasMethod(String name) {
-        return HostCode.RESERVED_METHODS.contains(name)
+        return HostCode.RESERVED_METHOD_NAMES.contains(name)
                 || fields().contains(name)
                 || actions.stream().anyMatch(action -> Names.method(action.name()).equals(name));
     }
 
     /// Returns true if any action reads the bounds, so that the host needs a field for them.
-    public boolean looksAtBounds(String bounds) {
+    public boolean looksAtBounds(String boundsTypeName) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())
-                .anyMatch(component -> SyntaxPatterns.isType(component.getType(), bounds));
+                .anyMatch(component ->
+                        SyntaxPatterns.hasSimpleName(component.getType(), boundsTypeName));
     }
 }

@@ -20,38 +20,41 @@ final class StateVariableInliner {
     private StateVariableInliner() {}
 
     /// Returns the variable's initializer, if the variable can be inlined at this use.
-    static Optional<Expression> inlinedValue(NameExpr use) {
-        return SyntaxPatterns.ancestor(use, ReturnStmt.class)
-                .filter(returnStatement -> isNextStateOf(returnStatement, use))
+    static Optional<Expression> inlinedValue(NameExpr variableUse) {
+        return SyntaxPatterns.findAncestor(variableUse, ReturnStmt.class)
+                .filter(returnStatement -> isNextStateOf(returnStatement, variableUse))
                 .flatMap(StateVariableInliner::previousStatement)
-                .flatMap(StateVariableInliner::variable)
-                .filter(variable -> variable.getNameAsString().equals(use.getNameAsString()))
-                .filter(variable -> isUsedOnce(use))
+                .flatMap(StateVariableInliner::declaredVariable)
+                .filter(variable ->
+                        variable.getNameAsString().equals(variableUse.getNameAsString()))
+                .filter(variable -> isUsedOnce(variableUse))
                 .flatMap(VariableDeclarator::getInitializer);
     }
 
     /// Returns whether the statement declares a variable that is inlined.
-    static boolean isDeclaration(ExpressionStmt statement) {
-        return variable(statement).isPresent()
+    static boolean isInlinedDeclaration(ExpressionStmt statement) {
+        return declaredVariable(statement).isPresent()
                 && nextStatement(statement)
                         .filter(ReturnStmt.class::isInstance)
                         .flatMap(returnStatement -> ((ReturnStmt) returnStatement).getExpression())
                         .flatMap(SyntaxPatterns::parseMove)
-                        .map(move -> SyntaxPatterns.stripParentheses(move.next()))
-                        .filter(next ->
-                                next instanceof NameExpr use && inlinedValue(use).isPresent())
+                        .map(move -> SyntaxPatterns.stripParentheses(move.nextState()))
+                        .filter(nextState ->
+                                nextState instanceof NameExpr variableUse
+                                        && inlinedValue(variableUse).isPresent())
                         .isPresent();
     }
 
-    private static boolean isNextStateOf(ReturnStmt returnStatement, NameExpr use) {
+    private static boolean isNextStateOf(ReturnStmt returnStatement, NameExpr variableUse) {
         return returnStatement
                 .getExpression()
                 .flatMap(SyntaxPatterns::parseMove)
-                .filter(move -> Nodes.same(SyntaxPatterns.stripParentheses(move.next()), use))
+                .filter(move ->
+                        Nodes.same(SyntaxPatterns.stripParentheses(move.nextState()), variableUse))
                 .isPresent();
     }
 
-    private static Optional<VariableDeclarator> variable(Statement statement) {
+    private static Optional<VariableDeclarator> declaredVariable(Statement statement) {
         return statement instanceof ExpressionStmt expression
                         && expression.getExpression().isVariableDeclarationExpr()
                         && expression
@@ -64,32 +67,33 @@ final class StateVariableInliner {
                 : Optional.empty();
     }
 
-    private static boolean isUsedOnce(NameExpr use) {
-        return SyntaxPatterns.ancestor(use, MethodDeclaration.class)
+    private static boolean isUsedOnce(NameExpr variableUse) {
+        return SyntaxPatterns.findAncestor(variableUse, MethodDeclaration.class)
                 .filter(method ->
-                        method.findAll(NameExpr.class, name -> name.equals(use)).size() == 1)
+                        method.findAll(NameExpr.class, name -> name.equals(variableUse)).size()
+                                == 1)
                 .isPresent();
     }
 
     private static Optional<Statement> previousStatement(Statement statement) {
-        return neighbour(statement, -1);
+        return siblingStatement(statement, -1);
     }
 
     private static Optional<Statement> nextStatement(Statement statement) {
-        return neighbour(statement, 1);
+        return siblingStatement(statement, 1);
     }
 
-    private static Optional<Statement> neighbour(Statement statement, int distance) {
+    private static Optional<Statement> siblingStatement(Statement statement, int offset) {
         if (!(statement.getParentNode().orElse(null) instanceof BlockStmt block)) {
             return Optional.empty();
         }
         var statements = block.getStatements();
         for (int i = 0; i < statements.size(); i++) {
-            int index = i + distance;
+            int siblingIndex = i + offset;
             if (Nodes.same(statements.get(i), statement)
-                    && index >= 0
-                    && index < statements.size()) {
-                return Optional.of(statements.get(index));
+                    && siblingIndex >= 0
+                    && siblingIndex < statements.size()) {
+                return Optional.of(statements.get(siblingIndex));
             }
         }
         return Optional.empty();

@@ -18,35 +18,36 @@ import java.util.Set;
 /// Recognizes syntax patterns in actions, such as `skip(…)` and `to(…).send(…)`.
 final class SyntaxPatterns {
 
-    private static final Set<String> OUTCOME_FACTORIES = Set.of("to", "skip", "stay", "oneOf");
+    private static final Set<String> OUTCOME_FACTORY_NAMES = Set.of("to", "skip", "stay", "oneOf");
 
     private SyntaxPatterns() {}
 
     /// A parsed call to `send` or `broadcast`.
-    record Send(String method, Expression to, Expression message) {}
+    record SendCall(String methodName, Expression recipient, Expression message) {}
 
     /// A parsed `to(next)` call and the sends chained to it.
-    record Move(Expression next, List<Send> sends) {}
+    record MoveCall(Expression nextState, List<SendCall> sends) {}
 
     static Expression stripParentheses(Expression expression) {
-        return expression instanceof EnclosedExpr enclosed
-                ? stripParentheses(enclosed.getInner())
+        return expression instanceof EnclosedExpr parenthesized
+                ? stripParentheses(parenthesized.getInner())
                 : expression;
     }
 
-    static boolean isName(Node node, String name) {
-        return node instanceof NameExpr it && it.getNameAsString().equals(name);
+    static boolean isNameExpression(Node node, String name) {
+        return node instanceof NameExpr nameExpression
+                && nameExpression.getNameAsString().equals(name);
     }
 
-    static boolean isName(Node node, Optional<String> name) {
-        return name.isPresent() && isName(node, name.get());
+    static boolean isNameExpression(Node node, Optional<String> name) {
+        return name.isPresent() && isNameExpression(node, name.get());
     }
 
     /// True for a call such as `skip(…)` or `Outcome.to(…)`.
     static boolean isOutcomeFactory(MethodCallExpr call) {
         var scope = call.getScope();
-        return OUTCOME_FACTORIES.contains(call.getNameAsString())
-                && (isCallOnThis(call) || isName(scope.orElseThrow(), "Outcome"));
+        return OUTCOME_FACTORY_NAMES.contains(call.getNameAsString())
+                && (isCallOnThis(call) || isNameExpression(scope.orElseThrow(), "Outcome"));
     }
 
     static boolean isOutcomeFactory(Expression expression, String name) {
@@ -61,43 +62,47 @@ final class SyntaxPatterns {
     }
 
     /// Parses a chain such as `to(…).send(…).broadcast(…)`.
-    static Optional<Move> parseMove(Expression expression) {
+    static Optional<MoveCall> parseMove(Expression expression) {
         if (!(stripParentheses(expression) instanceof MethodCallExpr call)) {
             return Optional.empty();
         }
         if (isOutcomeFactory(call, "to") && call.getArguments().size() == 1) {
-            return Optional.of(new Move(call.getArgument(0), List.of()));
+            return Optional.of(new MoveCall(call.getArgument(0), List.of()));
         }
-        var name = call.getNameAsString();
+        var methodName = call.getNameAsString();
         if (call.getArguments().size() != 2
                 || call.getScope().isEmpty()
-                || !(name.equals("send") || name.equals("broadcast"))) {
+                || !(methodName.equals("send") || methodName.equals("broadcast"))) {
             return Optional.empty();
         }
         return parseMove(call.getScope().get())
                 .map(move -> {
                     var sends = new ArrayList<>(move.sends());
-                    sends.add(new Send(name, call.getArgument(0), call.getArgument(1)));
-                    return new Move(move.next(), sends);
+                    sends.add(new SendCall(methodName, call.getArgument(0), call.getArgument(1)));
+                    return new MoveCall(move.nextState(), sends);
                 });
     }
 
     /// Returns the name in `x.name` or `x.name()`, if `x` is the given variable.
-    static Optional<String> memberOf(Node node, Optional<String> variable) {
-        if (node instanceof FieldAccessExpr access && isName(access.getScope(), variable)) {
-            return Optional.of(access.getNameAsString());
+    static Optional<String> accessedMemberName(Node node, Optional<String> variableName) {
+        if (node instanceof FieldAccessExpr fieldAccess
+                && isNameExpression(fieldAccess.getScope(), variableName)) {
+            return Optional.of(fieldAccess.getNameAsString());
         }
         return node instanceof MethodCallExpr call
                         && call.getArguments().isEmpty()
-                        && call.getScope().filter(scope -> isName(scope, variable)).isPresent()
+                        && call.getScope()
+                                .filter(scope -> isNameExpression(scope, variableName))
+                                .isPresent()
                 ? Optional.of(call.getNameAsString())
                 : Optional.empty();
     }
 
     /// Returns the name in `this.name`, `name()` or `this.name()`.
-    static Optional<String> ownMember(Node node) {
-        if (node instanceof FieldAccessExpr access && access.getScope() instanceof ThisExpr) {
-            return Optional.of(access.getNameAsString());
+    static Optional<String> thisMemberName(Node node) {
+        if (node instanceof FieldAccessExpr fieldAccess
+                && fieldAccess.getScope() instanceof ThisExpr) {
+            return Optional.of(fieldAccess.getNameAsString());
         }
         return node instanceof MethodCallExpr call
                         && call.getArguments().isEmpty()
@@ -107,16 +112,16 @@ final class SyntaxPatterns {
     }
 
     /// Returns the node's nearest ancestor of the given class.
-    static <T> Optional<T> ancestor(Node node, Class<T> kind) {
+    static <T> Optional<T> findAncestor(Node node, Class<T> ancestorClass) {
         return node.getParentNode()
                 .flatMap(parent ->
-                        kind.isInstance(parent)
-                                ? Optional.of(kind.cast(parent))
-                                : ancestor(parent, kind));
+                        ancestorClass.isInstance(parent)
+                                ? Optional.of(ancestorClass.cast(parent))
+                                : findAncestor(parent, ancestorClass));
     }
 
     /// Returns whether the type has this simple name, ignoring any qualifier.
-    static boolean isType(Type type, String name) {
+    static boolean hasSimpleName(Type type, String name) {
         return type instanceof ClassOrInterfaceType classType
                 && classType.getNameAsString().equals(name);
     }

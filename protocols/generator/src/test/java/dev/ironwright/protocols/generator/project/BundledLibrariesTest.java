@@ -106,7 +106,11 @@ class BundledLibrariesTest {
                             .group();
             jar("lib", artifact, pom);
         }
-        var files = BundledLibraries.of(new Installation(app), "1.2").files().keySet().toString();
+        var files =
+                BundledLibraries.of(new Installation(app), "1.2")
+                        .contentsByPath()
+                        .keySet()
+                        .toString();
         assertTrue(files.contains("ironwright-explorer"), files);
         assertFalse(files.contains("test-support"), files);
     }

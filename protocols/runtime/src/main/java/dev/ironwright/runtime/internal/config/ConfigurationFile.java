@@ -25,7 +25,7 @@ public final class ConfigurationFile {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
+    private static final Pattern QUOTED_VALUE = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
 
     private final Path file;
     private final Map<String, Entry> entries;
@@ -36,7 +36,7 @@ public final class ConfigurationFile {
     }
 
     /// A configuration value and its line number, starting at 1.
-    record Entry(String value, int line) {}
+    record Entry(String value, int lineNumber) {}
 
     public static ConfigurationFile read(Path file) throws BadConfigurationException {
         try (var in = Files.newInputStream(file)) {
@@ -63,28 +63,28 @@ public final class ConfigurationFile {
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
             if (!line.isEmpty() && !line.startsWith("#")) {
-                configuration.add(line, i + 1);
+                configuration.parseLine(line, i + 1);
             }
         }
         return configuration;
     }
 
-    private void add(String line, int number) throws BadConfigurationException {
+    private void parseLine(String line, int lineNumber) throws BadConfigurationException {
         int equalsIndex = line.indexOf('=');
         if (equalsIndex < 1) {
-            throw error(number, "expected KEY = VALUE, found: " + line);
+            throw error(lineNumber, "expected KEY = VALUE, found: " + line);
         }
         var key = line.substring(0, equalsIndex).strip();
         var value = line.substring(equalsIndex + 1).strip();
         if (value.isEmpty()) {
-            throw error(number, "missing value; add one or remove the key " + key);
+            throw error(lineNumber, "missing value; add one or remove the key " + key);
         }
-        var previous = entries.putIfAbsent(key, new Entry(value, number));
-        if (previous != null) {
+        var previousEntry = entries.putIfAbsent(key, new Entry(value, lineNumber));
+        if (previousEntry != null) {
             throw error(
-                    number,
+                    lineNumber,
                     "%s is already set on line %d; remove one of the lines"
-                            .formatted(key, previous.line));
+                            .formatted(key, previousEntry.lineNumber));
         }
     }
 
@@ -98,45 +98,49 @@ public final class ConfigurationFile {
 
     /// Returns the path that a key names, relative to this file. The value may be quoted, start
     /// with `~/`, or end with a comment. A path that exists under the literal value is still used.
-    Optional<Path> path(String key) throws BadConfigurationException {
+    Optional<Path> readPath(String key) throws BadConfigurationException {
         var entry = entries.get(key);
         if (entry == null) {
             return Optional.empty();
         }
         var literalPath = pathIfExists(entry.value);
-        var text = interpret(entry.value);
+        var expandedPath = expandPathValue(entry.value);
         if (literalPath.isPresent()) {
             var interpretedPath =
-                    pathIfExists(text)
-                            .filter(path -> !text.isEmpty() && !path.equals(literalPath.get()));
+                    pathIfExists(expandedPath)
+                            .filter(path ->
+                                    !expandedPath.isEmpty() && !path.equals(literalPath.get()));
             if (interpretedPath.isPresent()) {
                 throw error(
-                        entry.line,
+                        entry.lineNumber,
                         "%s is ambiguous: both %s and %s exist. Move the unused one away."
                                 .formatted(key, literalPath.get(), interpretedPath.get()));
             }
             return literalPath;
         }
-        if (text.isEmpty() || "\"'~".indexOf(text.charAt(0)) >= 0) {
+        if (expandedPath.isEmpty() || "\"'~".indexOf(expandedPath.charAt(0)) >= 0) {
             throw error(
-                    entry.line,
+                    entry.lineNumber,
                     "invalid path: %s. Write PATH, \"PATH\" or ~/PATH.".formatted(entry.value));
         }
         try {
-            return Optional.of(resolve(text));
+            return Optional.of(resolve(expandedPath));
         } catch (InvalidPathException e) {
             throw error(
-                    entry.line, "invalid path: %s. Choose another name.".formatted(e.getReason()));
+                    entry.lineNumber,
+                    "invalid path: %s. Choose another name.".formatted(e.getReason()));
         }
     }
 
-    private static String interpret(String value) {
-        var quoted = QUOTED.matcher(value);
-        var text =
-                quoted.matches() ? quoted.group(2) : value.replaceFirst("(^|\\s)#.*", "").strip();
-        return text.matches("~([/\\\\].*)?")
-                ? System.getProperty("user.home") + text.substring(1)
-                : text;
+    private static String expandPathValue(String value) {
+        var quotedMatcher = QUOTED_VALUE.matcher(value);
+        var unquotedValue =
+                quotedMatcher.matches()
+                        ? quotedMatcher.group(2)
+                        : value.replaceFirst("(^|\\s)#.*", "").strip();
+        return unquotedValue.matches("~([/\\\\].*)?")
+                ? System.getProperty("user.home") + unquotedValue.substring(1)
+                : unquotedValue;
     }
 
     private Optional<Path> pathIfExists(String path) {
@@ -151,8 +155,8 @@ public final class ConfigurationFile {
         return file.toAbsolutePath().resolveSibling(path).normalize();
     }
 
-    BadConfigurationException error(int line, String message) {
-        return new BadConfigurationException("%s:%d: %s".formatted(file, line, message));
+    BadConfigurationException error(int lineNumber, String message) {
+        return new BadConfigurationException("%s:%d: %s".formatted(file, lineNumber, message));
     }
 
     BadConfigurationException error(String message) {
@@ -161,29 +165,37 @@ public final class ConfigurationFile {
 
     /// Returns an error for an unknown word, which suggests the most similar known one.
     BadConfigurationException unknownWordError(
-            int line, String kind, String unknownName, Collection<String> knownNames) {
+            int lineNumber,
+            String nameCategory,
+            String unknownName,
+            Collection<String> knownNames) {
         var closestName =
-                knownNames.stream().min(comparingInt(other -> editDistance(unknownName, other)));
-        var hint = closestName.map(", did you mean %s?"::formatted).orElse("");
-        return error(line, "unknown %s %s%s".formatted(kind, unknownName, hint));
+                knownNames.stream()
+                        .min(comparingInt(knownName -> editDistance(unknownName, knownName)));
+        var suggestion = closestName.map(", did you mean %s?"::formatted).orElse("");
+        return error(
+                lineNumber, "unknown %s %s%s".formatted(nameCategory, unknownName, suggestion));
     }
 
     /// Returns the Levenshtein distance.
-    private static int editDistance(String first, String second) {
-        var row = new int[second.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
+    private static int editDistance(String firstText, String secondText) {
+        var distanceRow = new int[secondText.length() + 1];
+        for (int j = 0; j < distanceRow.length; j++) {
+            distanceRow[j] = j;
         }
-        for (int i = 1; i <= first.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
+        for (int i = 1; i <= firstText.length(); i++) {
+            int diagonalDistance = distanceRow[0];
+            distanceRow[0] = i;
+            for (int j = 1; j < distanceRow.length; j++) {
                 int substitutionCost =
-                        diagonal + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(substitutionCost, 1 + Math.min(row[j], row[j - 1]));
+                        diagonalDistance
+                                + (firstText.charAt(i - 1) == secondText.charAt(j - 1) ? 0 : 1);
+                diagonalDistance = distanceRow[j];
+                distanceRow[j] =
+                        Math.min(
+                                substitutionCost, 1 + Math.min(distanceRow[j], distanceRow[j - 1]));
             }
         }
-        return row[second.length()];
+        return distanceRow[secondText.length()];
     }
 }

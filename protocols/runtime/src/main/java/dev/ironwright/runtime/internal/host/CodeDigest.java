@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /// state machine. Debug information and the layout of the constant pool do not count.
 public final class CodeDigest {
 
-    private static final List<String> LIBRARIES =
+    private static final List<String> LIBRARY_PREFIXES =
             List.of(
                     "[",
                     "java/",
@@ -63,125 +63,127 @@ public final class CodeDigest {
                     "io/netty/",
                     "dev/ironwright/runtime/");
 
-    private static final ClassValue<String> DIGESTS =
+    private static final ClassValue<String> DIGESTS_BY_CLASS =
             new ClassValue<>() {
                 @Override
                 protected String computeValue(Class<?> type) {
                     try {
-                        return new CodeDigest(type).compute();
+                        return new CodeDigest(type).computeDigest();
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 }
             };
 
-    private final Class<?> root;
-    private final String rootName;
+    private final Class<?> rootClass;
+    private final String rootClassName;
     private final ArrayDeque<String> classesToVisit = new ArrayDeque<>();
-    private final Set<String> members = new TreeSet<>();
+    private final Set<String> memberDescriptions = new TreeSet<>();
 
-    private CodeDigest(Class<?> root) {
-        this.root = root;
-        rootName = root.getName().replace('.', '/');
+    private CodeDigest(Class<?> rootClass) {
+        this.rootClass = rootClass;
+        rootClassName = rootClass.getName().replace('.', '/');
     }
 
-    public static String of(Class<?> root) {
-        return DIGESTS.get(root);
+    public static String of(Class<?> rootClass) {
+        return DIGESTS_BY_CLASS.get(rootClass);
     }
 
     static String hash(String text) {
         try {
-            var sum = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-            return HexFormat.of().formatHex(sum, 0, 8);
+            var digestBytes = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
+            return HexFormat.of().formatHex(digestBytes, 0, 8);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available in this JDK", e);
         }
     }
 
-    private String compute() throws IOException {
+    private String computeDigest() throws IOException {
         var parser =
                 ClassFile.of(
                         ClassFile.DebugElementsOption.DROP_DEBUG,
                         ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
-        var supportPackage = root.getPackageName().replace('.', '/') + "/runtime/";
+        var supportPackage = rootClass.getPackageName().replace('.', '/') + "/runtime/";
         var visitedClasses = new HashSet<String>();
-        classesToVisit.add(rootName);
+        classesToVisit.add(rootClassName);
         while (!classesToVisit.isEmpty()) {
-            var name = classesToVisit.remove();
-            if (visitedClasses.add(name)
-                    && !name.startsWith(supportPackage)
-                    && LIBRARIES.stream().noneMatch(name::startsWith)) {
-                var bytes = resource(name + ".class");
-                if (bytes.length > 0) {
-                    add(name, parser.parse(bytes));
+            var className = classesToVisit.remove();
+            if (visitedClasses.add(className)
+                    && !className.startsWith(supportPackage)
+                    && LIBRARY_PREFIXES.stream().noneMatch(className::startsWith)) {
+                var classBytes = readResource(className + ".class");
+                if (classBytes.length > 0) {
+                    addClass(className, parser.parse(classBytes));
                 }
             }
         }
-        return hash(String.join("\n", members));
+        return hash(String.join("\n", memberDescriptions));
     }
 
-    private byte[] resource(String name) throws IOException {
-        try (var in = root.getResourceAsStream("/" + name)) {
+    private byte[] readResource(String resourceName) throws IOException {
+        try (var in = rootClass.getResourceAsStream("/" + resourceName)) {
             return in == null ? new byte[0] : in.readAllBytes();
         }
     }
 
-    private void add(String name, ClassModel type) throws IOException {
-        for (var entry : type.constantPool()) {
-            if (entry instanceof ClassEntry other) {
-                classesToVisit.add(other.asInternalName());
+    private void addClass(String className, ClassModel classModel) throws IOException {
+        for (var poolEntry : classModel.constantPool()) {
+            if (poolEntry instanceof ClassEntry referencedClass) {
+                classesToVisit.add(referencedClass.asInternalName());
             }
         }
-        if (type.flags().has(AccessFlag.INTERFACE)) {
-            new String(resource("META-INF/services/" + name.replace('/', '.')), UTF_8)
+        if (classModel.flags().has(AccessFlag.INTERFACE)) {
+            new String(readResource("META-INF/services/" + className.replace('/', '.')), UTF_8)
                     .lines()
                     .map(line -> line.replaceFirst("#.*", "").strip().replace('.', '/'))
                     .filter(line -> !line.isEmpty())
                     .findFirst()
-                    .ifPresent(provider -> {
-                        members.add(name + " " + provider);
-                        classesToVisit.add(provider);
+                    .ifPresent(providerName -> {
+                        memberDescriptions.add(className + " " + providerName);
+                        classesToVisit.add(providerName);
                     });
         }
-        for (var method : type.methods()) {
-            var id = name + "." + method.methodName().stringValue();
+        for (var method : classModel.methods()) {
+            var qualifiedMethodName = className + "." + method.methodName().stringValue();
             // Parameter declarations are compared separately.
-            if (!id.equals(rootName + ".<clinit>") && !id.equals(rootName + ".tuningParameters")) {
+            if (!qualifiedMethodName.equals(rootClassName + ".<clinit>")
+                    && !qualifiedMethodName.equals(rootClassName + ".tuningParameters")) {
                 method.code()
                         .ifPresent(code ->
-                                members.add(
-                                        id
+                                memberDescriptions.add(
+                                        qualifiedMethodName
                                                 + method.methodType().stringValue()
-                                                + describe(code.elementList())));
+                                                + formatBytecode(code.elementList())));
             }
         }
     }
 
-    private static String describe(List<CodeElement> code) {
-        var labels = new HashMap<Label, Integer>();
-        int index = 0;
-        for (var element : code) {
+    private static String formatBytecode(List<CodeElement> codeElements) {
+        var labelPositions = new HashMap<Label, Integer>();
+        int instructionIndex = 0;
+        for (var element : codeElements) {
             if (element instanceof LabelTarget target) {
-                labels.put(target.label(), index);
+                labelPositions.put(target.label(), instructionIndex);
             } else if (element instanceof Instruction) {
-                index++;
+                instructionIndex++;
             }
         }
         var text = new StringBuilder();
-        for (var element : code) {
+        for (var element : codeElements) {
             if (element instanceof Instruction it) {
                 text.append(it.opcode().name().replace("_W", "")).append(' ');
-                text.append(formatOperands(it, labels)).append(';');
+                text.append(formatOperands(it, labelPositions)).append(';');
             } else if (element instanceof ExceptionCatch it) {
                 text.append(it.catchType().map(ClassEntry::asInternalName).orElse(""));
                 Stream.of(it.tryStart(), it.tryEnd(), it.handler())
-                        .forEach(label -> text.append(labels.get(label)).append(';'));
+                        .forEach(label -> text.append(labelPositions.get(label)).append(';'));
             }
         }
         return text.toString();
     }
 
-    private static Object formatOperands(Instruction instruction, Map<Label, Integer> labels) {
+    private static Object formatOperands(
+            Instruction instruction, Map<Label, Integer> labelPositions) {
         return switch (instruction) {
             case LoadInstruction it -> it.slot();
             case StoreInstruction it -> it.slot();
@@ -193,9 +195,11 @@ public final class CodeDigest {
                     it.name().stringValue()
                             + it.type().stringValue()
                             + it.bootstrapArgs().stream().map(CodeDigest::formatConstant).toList();
-            case BranchInstruction it -> labels.getOrDefault(it.target(), -1);
-            case TableSwitchInstruction it -> formatCases(it.cases(), it.defaultTarget(), labels);
-            case LookupSwitchInstruction it -> formatCases(it.cases(), it.defaultTarget(), labels);
+            case BranchInstruction it -> labelPositions.getOrDefault(it.target(), -1);
+            case TableSwitchInstruction it ->
+                    formatCases(it.cases(), it.defaultTarget(), labelPositions);
+            case LookupSwitchInstruction it ->
+                    formatCases(it.cases(), it.defaultTarget(), labelPositions);
             case TypeCheckInstruction it -> it.type().asInternalName();
             case NewObjectInstruction it -> it.className().asInternalName();
             case NewReferenceArrayInstruction it -> it.componentType().asInternalName();
@@ -222,17 +226,19 @@ public final class CodeDigest {
         };
     }
 
-    private static String formatMember(MemberRefEntry it) {
-        return it.owner().asInternalName()
+    private static String formatMember(MemberRefEntry memberRef) {
+        return memberRef.owner().asInternalName()
                 + "."
-                + it.name().stringValue()
-                + it.type().stringValue();
+                + memberRef.name().stringValue()
+                + memberRef.type().stringValue();
     }
 
     private static String formatCases(
-            List<SwitchCase> cases, Label defaultTarget, Map<Label, Integer> labels) {
-        return cases.stream().map(it -> it.caseValue() + ":" + labels.get(it.target())).toList()
+            List<SwitchCase> cases, Label defaultTarget, Map<Label, Integer> labelPositions) {
+        return cases.stream()
+                        .map(it -> it.caseValue() + ":" + labelPositions.get(it.target()))
+                        .toList()
                 + ":"
-                + labels.get(defaultTarget);
+                + labelPositions.get(defaultTarget);
     }
 }

@@ -14,64 +14,65 @@ import java.util.TreeSet;
 /// backoff, because most of its packets are stale.
 final class DeferredPackets {
 
-    private static final int SHORT_QUEUE = 8;
+    private static final int MAX_SHORT_QUEUE_SIZE = 8;
 
     /// A packet that was skipped after this pause, in milliseconds, is stale.
-    private static final long MAX_RETRY_DELAY = 1024;
+    private static final long MAX_RETRY_DELAY_MILLIS = 1024;
 
     /// The approximate memory overhead per packet, in bytes.
-    private static final int OVERHEAD = 64;
+    private static final int PACKET_OVERHEAD_BYTES = 64;
 
     private static final Comparator<DeferredPacket> BY_AGE =
-            Comparator.comparingLong(packet -> packet.number);
+            Comparator.comparingLong(packet -> packet.arrivalNumber);
 
     private final List<DeferredPacket> packets = new ArrayList<>();
 
     /// The same packets, ordered by their next retry time.
-    private final TreeSet<DeferredPacket> byTime = new TreeSet<>();
+    private final TreeSet<DeferredPacket> packetsByRetryTime = new TreeSet<>();
 
-    private long bytes;
+    private long totalBytes;
     private long addedCount;
 
     /// A deferred packet and its retry schedule.
     static final class DeferredPacket implements Comparable<DeferredPacket> {
         final HostName source;
         final byte[] message;
-        private final long number;
-        private long retryAt;
-        private long retryDelay;
+        private final long arrivalNumber;
+        private long retryAtMillis;
+        private long retryDelayMillis;
 
-        private DeferredPacket(HostName source, byte[] message, long number, long now) {
+        private DeferredPacket(
+                HostName source, byte[] message, long arrivalNumber, long nowMillis) {
             this.source = source;
             this.message = message;
-            this.number = number;
-            retryAt = now;
+            this.arrivalNumber = arrivalNumber;
+            retryAtMillis = nowMillis;
         }
 
         boolean isStale() {
-            return retryDelay >= MAX_RETRY_DELAY;
+            return retryDelayMillis >= MAX_RETRY_DELAY_MILLIS;
         }
 
         @Override
         public int compareTo(DeferredPacket other) {
-            return retryAt == other.retryAt
-                    ? Long.compare(number, other.number)
-                    : Long.compare(retryAt, other.retryAt);
+            return retryAtMillis == other.retryAtMillis
+                    ? Long.compare(arrivalNumber, other.arrivalNumber)
+                    : Long.compare(retryAtMillis, other.retryAtMillis);
         }
     }
 
-    void add(HostName source, byte[] message, long now) {
-        var packet = new DeferredPacket(source, message, addedCount++, now);
+    void add(HostName source, byte[] message, long nowMillis) {
+        var packet = new DeferredPacket(source, message, addedCount++, nowMillis);
         packets.add(packet);
-        byTime.add(packet);
-        bytes += message.length + OVERHEAD;
+        packetsByRetryTime.add(packet);
+        totalBytes += message.length + PACKET_OVERHEAD_BYTES;
     }
 
     DeferredPacket remove(int index) {
-        var removed = packets.remove(index);
-        byTime.remove(removed);
-        bytes -= removed.message.length + OVERHEAD;
-        return removed;
+        var removedPacket = packets.remove(index);
+        packetsByRetryTime.remove(removedPacket);
+        totalBytes -= removedPacket.message.length + PACKET_OVERHEAD_BYTES;
+        return removedPacket;
     }
 
     DeferredPacket get(int index) {
@@ -82,11 +83,11 @@ final class DeferredPackets {
         return packets.size();
     }
 
-    long bytes() {
-        return bytes;
+    long totalBytes() {
+        return totalBytes;
     }
 
-    boolean containsFrom(HostName source) {
+    boolean hasPacketFrom(HostName source) {
         for (var packet : packets) {
             if (packet.source.equals(source)) {
                 return true;
@@ -99,16 +100,18 @@ final class DeferredPackets {
     ///
     /// @param stateChanged whether the host's state changed, so that it may accept a skipped
     ///     packet
-    List<DeferredPacket> due(boolean stateChanged, long now) {
-        if (byTime.isEmpty() || (byTime.first().retryAt > now && !(stateChanged && isShort()))) {
+    List<DeferredPacket> duePackets(boolean stateChanged, long nowMillis) {
+        if (packetsByRetryTime.isEmpty()
+                || (packetsByRetryTime.first().retryAtMillis > nowMillis
+                        && !(stateChanged && isQueueShort()))) {
             return List.of();
         }
-        if (isShort()) {
-            return all();
+        if (isQueueShort()) {
+            return allPackets();
         }
         var duePackets = new ArrayList<DeferredPacket>();
-        for (var packet : byTime) {
-            if (packet.retryAt > now) {
+        for (var packet : packetsByRetryTime) {
+            if (packet.retryAtMillis > nowMillis) {
                 break;
             }
             duePackets.add(packet);
@@ -118,25 +121,26 @@ final class DeferredPackets {
     }
 
     /// Returns all packets, oldest first.
-    List<DeferredPacket> all() {
+    List<DeferredPacket> allPackets() {
         return List.copyOf(packets);
     }
 
-    private boolean isShort() {
-        return packets.size() <= SHORT_QUEUE;
+    private boolean isQueueShort() {
+        return packets.size() <= MAX_SHORT_QUEUE_SIZE;
     }
 
-    int index(DeferredPacket packet) {
+    int indexOf(DeferredPacket packet) {
         return Collections.binarySearch(packets, packet, BY_AGE);
     }
 
     /// Quadruples the retry delay of a packet that was skipped again.
-    void postpone(DeferredPacket packet, long now) {
-        if (packet.retryAt <= now) {
-            byTime.remove(packet);
-            packet.retryDelay = Math.min(MAX_RETRY_DELAY, Math.max(1, 4 * packet.retryDelay));
-            packet.retryAt = now + packet.retryDelay;
-            byTime.add(packet);
+    void postponeRetry(DeferredPacket packet, long nowMillis) {
+        if (packet.retryAtMillis <= nowMillis) {
+            packetsByRetryTime.remove(packet);
+            packet.retryDelayMillis =
+                    Math.min(MAX_RETRY_DELAY_MILLIS, Math.max(1, 4 * packet.retryDelayMillis));
+            packet.retryAtMillis = nowMillis + packet.retryDelayMillis;
+            packetsByRetryTime.add(packet);
         }
     }
 }

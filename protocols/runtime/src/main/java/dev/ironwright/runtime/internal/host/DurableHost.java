@@ -18,51 +18,51 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// A host and the runtime state that must survive a restart: deferred packets, unacknowledged
-/// messages and sequence numbers. Each update is journaled, and [JournalReplayer] reapplies it during
-/// recovery.
+/// messages and sequence numbers. Each update is journaled, and [JournalReplayer] reapplies it
+/// during recovery.
 public final class DurableHost {
 
     private final HostSetup setup;
     private final List<Peer> allPeers = new ArrayList<>();
-    private final Map<HostName, Peer> peers = new HashMap<>();
-    private final Peer self;
-    private final ChangeLog log = new ChangeLog();
-    private List<Host.Sent> replies = new ArrayList<>();
-    private long oversizedCount;
+    private final Map<HostName, Peer> peersByName = new HashMap<>();
+    private final Peer selfPeer;
+    private final JournalBuffer journalBuffer = new JournalBuffer();
+    private List<Host.Sent> clientReplies = new ArrayList<>();
+    private long oversizedMessageCount;
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
-    private boolean mayHaveWork;
+    private boolean mayHaveEnabledActions;
 
-    final DeferredPackets deferred = new DeferredPackets();
+    final DeferredPackets deferredPackets = new DeferredPackets();
     public final ReplayDigests digests = new ReplayDigests();
     public Host host;
-    public long time;
-    public long sent;
+    public long timeMillis;
+    public long sentMessageCount;
 
-    /// See [Upgrade#BASELINE]; empty if the code has never changed.
-    public String baseline = "";
+    /// See [UpgradeCheck#BASELINE_DIGEST_KEY]; empty if the code has never changed.
+    public String upgradeBaseline = "";
 
     /// Creates a host in its initial state.
     public DurableHost(HostSetup setup) {
         this.setup = setup;
-        for (var name : setup.hosts()) {
-            allPeers.add(new Peer(name, allPeers.size()));
-            peers.put(name, allPeers.getLast());
+        for (var hostName : setup.hosts()) {
+            allPeers.add(new Peer(hostName, allPeers.size()));
+            peersByName.put(hostName, allPeers.getLast());
         }
-        self = allPeers.get(setup.hosts().indexOf(setup.self()));
+        selfPeer = allPeers.get(setup.hosts().indexOf(setup.self()));
         host = setup.start();
-        drain();
-        digests.takeOutput();
+        routeOutput();
+        digests.takeOutputDigest();
     }
 
     /// Starts over with the parameters of a journal, before that journal is replayed.
-    void reset(HostSetup previous) {
+    void reset(HostSetup previousSetup) {
         allPeers.forEach(peer -> peer.outbox.restore(1, List.of()));
-        replies.clear();
-        sent = 0;
-        host = previous.start();
-        drain();
-        digests.takeOutput();
+        clientReplies.clear();
+        sentMessageCount = 0;
+        host = previousSetup.start();
+        routeOutput();
+        digests.takeOutputDigest();
     }
 
     public HostSetup setup() {
@@ -70,7 +70,7 @@ public final class DurableHost {
     }
 
     /// Returns the handler that restores this host from its journal.
-    public Journal.Replay replay() {
+    public Journal.Replay journalReplayer() {
         return new JournalReplayer(this, setup);
     }
 
@@ -79,211 +79,219 @@ public final class DurableHost {
         return allPeers;
     }
 
-    public @Nullable Peer peer(HostName name) {
-        return peers.get(name);
+    public @Nullable Peer peer(HostName hostName) {
+        return peersByName.get(hostName);
     }
 
-    public Peer self() {
-        return self;
+    public Peer selfPeer() {
+        return selfPeer;
     }
 
-    public void advance(long millis) {
-        time += millis;
+    public void advanceClock(long millis) {
+        timeMillis += millis;
     }
 
     /// Delivers a new packet, deferring it if no action accepts it.
     public Reception receive(HostName source, byte[] message) {
-        var peer = peers.get(source);
-        var reception = offer(source, message);
+        var peer = peersByName.get(source);
+        var reception = tryDeliver(source, message);
         switch (reception) {
-            case TAKEN -> append(JournalRecordType.CONSUMED, peer, source).putBytes(message);
+            case TAKEN -> appendRecord(JournalRecordType.CONSUMED, peer, source).putBytes(message);
             case SKIPPED -> {
-                append(JournalRecordType.DEFERRED, peer, source).putBytes(message);
-                deferred.add(source, message, time);
+                appendRecord(JournalRecordType.DEFERRED, peer, source).putBytes(message);
+                deferredPackets.add(source, message, timeMillis);
             }
             case MALFORMED -> {
                 if (peer != null) {
-                    append(JournalRecordType.MALFORMED, peer);
+                    appendRecord(JournalRecordType.MALFORMED, peer);
                 }
             }
         }
         if (peer != null) {
-            peer.received++;
+            peer.lastReceivedSequence++;
         }
         return reception;
     }
 
-    private Reception offer(HostName source, byte[] message) {
+    private Reception tryDeliver(HostName source, byte[] message) {
         // A session orders its own messages, and its acknowledgements must not wait behind them.
         boolean isSessionFrame =
                 host instanceof SessionHost
                         && !setup.code().toleratesDuplicates()
-                        && SessionEnvelope.of(message) != null;
-        if (setup.code().ordered() && !isSessionFrame && deferred.containsFrom(source)) {
+                        && SessionEnvelope.parseHeader(message) != null;
+        if (setup.code().ordered() && !isSessionFrame && deferredPackets.hasPacketFrom(source)) {
             return Reception.SKIPPED;
         }
-        var reception = host.receive(source, message, time);
-        if (reception == Reception.SKIPPED && mayHaveWork && act()) {
+        var reception = host.receive(source, message, timeMillis);
+        if (reception == Reception.SKIPPED && mayHaveEnabledActions && runActionRound()) {
             // A host that handles one request at a time may now be ready for the next.
-            reception = host.receive(source, message, time);
+            reception = host.receive(source, message, timeMillis);
         }
-        mayHaveWork |= reception == Reception.TAKEN;
+        mayHaveEnabledActions |= reception == Reception.TAKEN;
         return reception;
     }
 
     /// Delivers the next self-addressed message.
     Reception receiveFromSelf() {
-        var message = self.outbox.get(self.outbox.first());
-        var reception = offer(self.name, message);
+        var message = selfPeer.outbox.get(selfPeer.outbox.firstSequence());
+        var reception = tryDeliver(selfPeer.name, message);
         switch (reception) {
-            case TAKEN -> log.add(JournalRecordType.SELF_CONSUMED, time);
+            case TAKEN -> journalBuffer.appendRecord(JournalRecordType.SELF_CONSUMED, timeMillis);
             case SKIPPED -> {
-                log.add(JournalRecordType.SELF_DEFERRED, time);
-                deferred.add(self.name, message, time);
+                journalBuffer.appendRecord(JournalRecordType.SELF_DEFERRED, timeMillis);
+                deferredPackets.add(selfPeer.name, message, timeMillis);
             }
-            case MALFORMED -> append(JournalRecordType.MALFORMED, self);
+            case MALFORMED -> appendRecord(JournalRecordType.MALFORMED, selfPeer);
         }
-        self.outbox.removeBefore(self.outbox.first() + 1);
+        selfPeer.outbox.removeBefore(selfPeer.outbox.firstSequence() + 1);
         return reception;
     }
 
     /// Redelivers a deferred packet.
-    Reception retry(int index) {
-        var packet = deferred.get(index);
-        var reception = host.receive(packet.source, packet.message, time);
+    Reception retryDeferred(int deferredIndex) {
+        var packet = deferredPackets.get(deferredIndex);
+        var reception = host.receive(packet.source, packet.message, timeMillis);
         switch (reception) {
             case TAKEN -> {
-                log.add(JournalRecordType.RETRIED, time).putNumber(index);
-                deferred.remove(index);
+                journalBuffer
+                        .appendRecord(JournalRecordType.RETRIED, timeMillis)
+                        .putVarLong(deferredIndex);
+                deferredPackets.remove(deferredIndex);
             }
-            case SKIPPED -> deferred.postpone(packet, time);
-            case MALFORMED -> dropDeferred(index);
+            case SKIPPED -> deferredPackets.postponeRetry(packet, timeMillis);
+            case MALFORMED -> dropDeferred(deferredIndex);
         }
         return reception;
     }
 
     /// Drops a deferred packet.
-    void dropDeferred(int index) {
-        log.add(JournalRecordType.DEFERRED_DROPPED, time).putNumber(index);
-        deferred.remove(index);
+    void dropDeferred(int deferredIndex) {
+        journalBuffer
+                .appendRecord(JournalRecordType.DEFERRED_DROPPED, timeMillis)
+                .putVarLong(deferredIndex);
+        deferredPackets.remove(deferredIndex);
     }
 
     /// Runs one round of the actions that need no packet.
-    boolean act() {
-        boolean tookStep = host.act(time);
+    boolean runActionRound() {
+        boolean tookStep = host.act(timeMillis);
         if (tookStep) {
-            log.addActionRound(time);
+            journalBuffer.addActionRound(timeMillis);
         }
-        mayHaveWork = tookStep;
+        mayHaveEnabledActions = tookStep;
         return tookStep;
     }
 
     /// Keeps the next delivery from running other actions implicitly.
     void suppressImplicitActions() {
-        mayHaveWork = false;
+        mayHaveEnabledActions = false;
     }
 
     /// Moves the host's output to the peer and client queues. Returns true if there was any.
-    public boolean drain() {
+    public boolean routeOutput() {
         var messages = host.drain();
         for (var message : messages) {
-            var peer = peers.get(message.to());
-            digests.add(message, peer != null);
-            if (message.message().length > Link.MAX_MESSAGE_BYTES) {
-                oversizedCount++;
+            var peer = peersByName.get(message.to());
+            digests.addToOutputDigest(message, peer != null);
+            if (message.message().length > ReliablePeerLink.MAX_MESSAGE_BYTES) {
+                oversizedMessageCount++;
             } else if (peer == null) {
-                replies.add(message);
+                clientReplies.add(message);
             } else {
                 peer.outbox.add(message.message());
-                sent++;
+                sentMessageCount++;
             }
         }
         return !messages.isEmpty();
     }
 
     /// Returns the number of messages that [#takeReplies] would return.
-    public int pendingReplies() {
-        return replies.size();
+    public int pendingReplyCount() {
+        return clientReplies.size();
     }
 
     /// Removes and returns the pending messages to clients.
     public List<Host.Sent> takeReplies() {
-        var result = replies;
-        replies = new ArrayList<>();
-        return result;
+        var takenReplies = clientReplies;
+        clientReplies = new ArrayList<>();
+        return takenReplies;
     }
 
     /// Returns and resets the count of messages dropped for their size.
-    public long takeOversized() {
-        long result = oversizedCount;
-        oversizedCount = 0;
-        return result;
+    public long takeOversizedCount() {
+        long droppedCount = oversizedMessageCount;
+        oversizedMessageCount = 0;
+        return droppedCount;
     }
 
     /// Records a peer's incarnation when it first becomes known.
-    void learnIncarnation(Peer peer, long incarnation) {
-        append(JournalRecordType.INCARNATION_LEARNED, peer).putLong(incarnation);
+    void recordIncarnation(Peer peer, long incarnation) {
+        appendRecord(JournalRecordType.INCARNATION_LEARNED, peer).putLong(incarnation);
         peer.incarnation = incarnation;
     }
 
     /// Replaces a peer with a new incarnation and resets its sequence numbers.
-    void admit(Peer peer, long incarnation) {
-        append(JournalRecordType.ADMITTED, peer).putLong(incarnation);
-        peer.replaceBy(incarnation);
+    void admitIncarnation(Peer peer, long incarnation) {
+        appendRecord(JournalRecordType.ADMITTED, peer).putLong(incarnation);
+        peer.resetForIncarnation(incarnation);
     }
 
     /// Discards the messages up to this number, which the peer has persisted.
-    void acknowledge(Peer peer, long number) {
-        append(JournalRecordType.ACKNOWLEDGED, peer).putNumber(number);
-        peer.acknowledged = number;
-        peer.outbox.removeBefore(number + 1);
+    void acknowledge(Peer peer, long sequenceNumber) {
+        appendRecord(JournalRecordType.ACKNOWLEDGED, peer).putVarLong(sequenceNumber);
+        peer.lastAckedSequence = sequenceNumber;
+        peer.outbox.removeBefore(sequenceNumber + 1);
     }
 
     /// Replaces the unsent messages from this number on with the newest one.
-    void supersede(Peer peer, long number) {
-        append(JournalRecordType.SUPERSEDED, peer).putNumber(number);
-        peer.outbox.supersede(number);
+    void replaceUnsentWithNewest(Peer peer, long sequenceNumber) {
+        appendRecord(JournalRecordType.SUPERSEDED, peer).putVarLong(sequenceNumber);
+        peer.outbox.replaceTailWithNewest(sequenceNumber);
     }
 
     /// Drops the messages below this number.
-    void dropQueuedBefore(Peer peer, long number) {
-        append(JournalRecordType.LOST, peer).putNumber(number);
-        peer.outbox.removeBefore(number);
+    void dropQueuedBefore(Peer peer, long sequenceNumber) {
+        appendRecord(JournalRecordType.LOST, peer).putVarLong(sequenceNumber);
+        peer.outbox.removeBefore(sequenceNumber);
     }
 
     /// Skips the peer's messages below this number, which it has dropped.
-    void skipTo(Peer peer, long number) {
-        append(JournalRecordType.SKIPPED_TO, peer).putNumber(number);
-        peer.received = number - 1;
+    void skipIncomingTo(Peer peer, long sequenceNumber) {
+        appendRecord(JournalRecordType.SKIPPED_TO, peer).putVarLong(sequenceNumber);
+        peer.lastReceivedSequence = sequenceNumber - 1;
     }
 
-    private ByteWriter append(JournalRecordType change, Peer peer) {
-        return log.add(change, time).putNumber(peer.index + 1L);
+    private ByteWriter appendRecord(JournalRecordType recordType, Peer peer) {
+        return journalBuffer.appendRecord(recordType, timeMillis).putVarLong(peer.serverIndex + 1L);
     }
 
-    private ByteWriter append(JournalRecordType change, @Nullable Peer peer, HostName source) {
-        return peer == null ? log.add(change, time).put(0).putName(source) : append(change, peer);
+    private ByteWriter appendRecord(
+            JournalRecordType recordType, @Nullable Peer peer, HostName source) {
+        return peer == null
+                ? journalBuffer.appendRecord(recordType, timeMillis).put(0).putHostName(source)
+                : appendRecord(recordType, peer);
     }
 
-    public ChangeLog log() {
-        return log;
+    public JournalBuffer journalBuffer() {
+        return journalBuffer;
     }
 
     /// Captures a snapshot, which the supplier may encode later on another thread.
-    public Supplier<byte[]> state() {
-        return HostState.of(this);
+    public Supplier<byte[]> captureSnapshot() {
+        return HostSnapshot.capture(this);
     }
 
-    /// Admits only this incarnation of a peer, and discards the packets from and to its predecessor.
-    public void fence(Peer peer, long incarnation) {
-        for (int index = deferred.size() - 1; index >= 0; index--) {
-            if (deferred.get(index).source.equals(peer.name)) {
-                dropDeferred(index);
+    /// Admits only this incarnation of a peer, and discards the packets from and to its
+    /// predecessor.
+    public void fencePeer(Peer peer, long incarnation) {
+        for (int deferredIndex = deferredPackets.size() - 1; deferredIndex >= 0; deferredIndex--) {
+            if (deferredPackets.get(deferredIndex).source.equals(peer.name)) {
+                dropDeferred(deferredIndex);
             }
         }
         if (setup.code().toleratesLoss()) {
-            dropQueuedBefore(peer, peer.outbox.end());
+            dropQueuedBefore(peer, peer.outbox.endSequence());
         }
-        admit(peer, incarnation);
+        admitIncarnation(peer, incarnation);
     }
 }

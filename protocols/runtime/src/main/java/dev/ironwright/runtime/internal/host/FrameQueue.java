@@ -15,7 +15,7 @@ public final class FrameQueue {
     private final Queue<Frame> frames = new ArrayDeque<>();
     private final int maxFrames;
     private final long maxBytes;
-    private long bytes;
+    private long queuedBytes;
 
     public FrameQueue(int maxFrames, long maxBytes) {
         this.maxFrames = maxFrames;
@@ -24,10 +24,11 @@ public final class FrameQueue {
 
     /// Adds a frame unless the queue is full. An empty queue accepts a frame of any size.
     public boolean offer(HostName source, byte[] frame) {
-        if (frames.size() >= maxFrames || (bytes > 0 && bytes + frame.length > maxBytes)) {
+        if (frames.size() >= maxFrames
+                || (queuedBytes > 0 && queuedBytes + frame.length > maxBytes)) {
             return false;
         }
-        bytes += frame.length;
+        queuedBytes += frame.length;
         return frames.add(new Frame(source, frame));
     }
 
@@ -41,7 +42,7 @@ public final class FrameQueue {
 
     public Frame remove() {
         var frame = frames.remove();
-        bytes -= frame.bytes.length;
+        queuedBytes -= frame.bytes.length;
         return frame;
     }
 }

@@ -20,41 +20,41 @@ public final class Handshake {
 
     private final DurableHost host;
     private final Peer peer;
-    private final long incarnation;
+    private final long ownIncarnation;
     private final LoopOptions options;
 
     /// This side's random connection ID, or 0 before the first connection.
-    private int connection;
+    private int connectionId;
 
     /// The peer's connection ID, or 0 if unknown.
-    private int peerConnection;
+    private int peerConnectionId;
 
-    private long claimedIncarnation;
+    private long peerReportedIncarnation;
     private boolean isComplete;
     private boolean rejectionReported;
-    private long nextHelloAt = Long.MAX_VALUE;
+    private long nextHelloAtMillis = Long.MAX_VALUE;
 
     /// The peer's known progress when this connection opened.
-    private long acknowledgedAtOpen;
+    private long ackedSequenceAtOpen;
 
-    private long receivedAtOpen;
+    private long receivedSequenceAtOpen;
 
-    public Handshake(DurableHost host, Peer peer, long incarnation, LoopOptions options) {
+    public Handshake(DurableHost host, Peer peer, long ownIncarnation, LoopOptions options) {
         this.host = host;
         this.peer = peer;
-        this.incarnation = incarnation;
+        this.ownIncarnation = ownIncarnation;
         this.options = options;
     }
 
     /// Restarts the handshake for a new connection.
-    void begin() {
-        connection = ThreadLocalRandom.current().nextInt() | 1;
-        peerConnection = 0;
+    void restart() {
+        connectionId = ThreadLocalRandom.current().nextInt() | 1;
+        peerConnectionId = 0;
         isComplete = false;
         rejectionReported = false;
-        nextHelloAt = host.time;
-        acknowledgedAtOpen = peer.acknowledged;
-        receivedAtOpen = peer.received;
+        nextHelloAtMillis = host.timeMillis;
+        ackedSequenceAtOpen = peer.lastAckedSequence;
+        receivedSequenceAtOpen = peer.lastReceivedSequence;
     }
 
     boolean isComplete() {
@@ -63,120 +63,122 @@ public final class Handshake {
 
     /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
     /// because the peer may have acted on an old one.
-    boolean isCurrent(int echo) {
-        if (echo != connection && connection != 0) {
-            nextHelloAt = host.time;
+    boolean isCurrentConnection(int echoedConnectionId) {
+        if (echoedConnectionId != connectionId && connectionId != 0) {
+            nextHelloAtMillis = host.timeMillis;
         }
-        return isComplete && echo == connection;
+        return isComplete && echoedConnectionId == connectionId;
     }
 
     /// Returns the peer's connection ID, which every frame to it must echo.
-    int peerConnection() {
-        return peerConnection;
+    int peerConnectionId() {
+        return peerConnectionId;
     }
 
     boolean isHelloDue() {
-        return nextHelloAt <= host.time;
+        return nextHelloAtMillis <= host.timeMillis;
     }
 
     Hello nextHello() {
-        nextHelloAt = isComplete ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
+        nextHelloAtMillis = isComplete ? Long.MAX_VALUE : host.timeMillis + RETRY_MILLIS;
         boolean peerWasReplaced =
-                claimedIncarnation != peer.incarnation
-                        && options.admitted().contains(claimedIncarnation);
+                peerReportedIncarnation != peer.incarnation
+                        && options.admitted().contains(peerReportedIncarnation);
         return new Hello(
-                connection,
-                peerConnection,
+                connectionId,
+                peerConnectionId,
                 isComplete,
-                incarnation,
+                ownIncarnation,
                 peerWasReplaced ? 0 : peer.incarnation,
-                peerWasReplaced ? 0 : peer.outbox.end() - 1,
-                peerWasReplaced ? 0 : peer.received,
-                peerWasReplaced ? 0 : peer.acknowledged,
-                PeerProfile.of(host, incarnation));
+                peerWasReplaced ? 0 : peer.outbox.endSequence() - 1,
+                peerWasReplaced ? 0 : peer.lastReceivedSequence,
+                peerWasReplaced ? 0 : peer.lastAckedSequence,
+                PeerProfile.of(host, ownIncarnation));
     }
 
     /// Processes a hello and returns true if it completes the handshake.
     ///
     /// @throws HostStoppedException if it shows that this server has lost data
     boolean receive(Hello hello) {
-        if (connection == 0) {
+        if (connectionId == 0) {
             return false;
         }
-        claimedIncarnation = hello.incarnation();
-        if (hello.connection() != peerConnection) {
-            peerConnection = hello.connection();
+        peerReportedIncarnation = hello.senderIncarnation();
+        if (hello.connectionId() != peerConnectionId) {
+            peerConnectionId = hello.connectionId();
             isComplete = false;
         }
-        if (hello.echo() != connection) {
-            nextHelloAt = host.time;
+        if (hello.echoedConnectionId() != connectionId) {
+            nextHelloAtMillis = host.timeMillis;
             return false;
         }
         boolean completesHandshake = !isComplete;
         if (completesHandshake) {
-            if (!isCompatible(hello)) {
+            if (!isPeerCompatible(hello)) {
                 return false;
             }
             checkOwnDataLoss(hello);
-            if (!isAccepted(hello)) {
+            if (!tryAcceptPeer(hello)) {
                 return false;
             }
             isComplete = true;
-            learnMembers(hello.profile());
+            recordMemberIncarnations(hello.profile());
             ServerLog.info(options.reports(), "connected to " + peer.name);
         }
-        nextHelloAt = hello.complete() ? Long.MAX_VALUE : host.time;
+        nextHelloAtMillis = hello.isHandshakeComplete() ? Long.MAX_VALUE : host.timeMillis;
         return completesHandshake;
     }
 
     /// Returns whether the peer has the same cluster identity, code and parameters as this
     /// server, and reports a rejection if not. Stops this server if most servers belong to a
     /// different cluster.
-    private boolean isCompatible(Hello hello) {
-        var profile = PeerProfile.of(host, incarnation);
-        peer.foreign =
-                profile.isForeign(hello.profile())
-                        && !options.admitted().contains(hello.incarnation());
-        if (2 * host.peers().stream().filter(each -> each.foreign).count() > host.peers().size()) {
+    private boolean isPeerCompatible(Hello hello) {
+        var profile = PeerProfile.of(host, ownIncarnation);
+        peer.isFromOtherCluster =
+                profile.isFromOtherCluster(hello.profile())
+                        && !options.admitted().contains(hello.senderIncarnation());
+        if (2 * host.peers().stream().filter(member -> member.isFromOtherCluster).count()
+                > host.peers().size()) {
             throw new HostStoppedException(
                     "this server's data directory belongs to another cluster than the majority's."
                             + " Start it with its own directory, or replace the member.");
         }
-        var problem =
-                peer.foreign
+        var rejectionReason =
+                peer.isFromOtherCluster
                         ? Optional.of("its data directory belongs to another cluster.")
-                        : profile.mismatch(hello.profile());
-        problem.ifPresent(reason -> reject("%s is rejected: %s".formatted(peer.name, reason)));
-        return problem.isEmpty();
+                        : profile.findIncompatibility(hello.profile());
+        rejectionReason.ifPresent(
+                reason -> reportRejection("%s is rejected: %s".formatted(peer.name, reason)));
+        return rejectionReason.isEmpty();
     }
 
     /// Records the data directory IDs (incarnations) that the peer reports for other cluster
     /// members. This server can then detect that a member has lost its disk, even if the two
     /// have never been connected.
-    private void learnMembers(PeerProfile profile) {
+    private void recordMemberIncarnations(PeerProfile profile) {
         for (var member : host.peers()) {
             long reportedIncarnation =
-                    member.index < profile.members().size()
-                            ? profile.members().get(member.index)
+                    member.serverIndex < profile.memberIncarnations().size()
+                            ? profile.memberIncarnations().get(member.serverIndex)
                             : 0;
-            if (member != host.self() && member.incarnation == 0 && reportedIncarnation != 0) {
-                host.learnIncarnation(member, reportedIncarnation);
+            if (member != host.selfPeer() && member.incarnation == 0 && reportedIncarnation != 0) {
+                host.recordIncarnation(member, reportedIncarnation);
             }
         }
     }
 
     private void checkOwnDataLoss(Hello hello) {
-        if (hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != incarnation) {
+        if (hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != ownIncarnation) {
             throw new HostStoppedException(
                     ("this server has lost data: %s expects its data directory to have ID %016x,"
                          + " not %016x. Start it with the directory that has that ID, or rebuild"
                          + " that with the replace command.")
-                            .formatted(peer.name, hello.receiverIncarnation(), incarnation));
+                            .formatted(peer.name, hello.receiverIncarnation(), ownIncarnation));
         }
-        boolean isKnownIncarnation = hello.incarnation() == peer.incarnation;
+        boolean isKnownIncarnation = hello.senderIncarnation() == peer.incarnation;
         if (isKnownIncarnation
-                && (hello.received() >= peer.outbox.end()
-                        || hello.acknowledged() > peer.received)) {
+                && (hello.lastReceivedSequence() >= peer.outbox.endSequence()
+                        || hello.lastAckedSequence() > peer.lastReceivedSequence)) {
             throw new HostStoppedException(
                     ("this server has lost data: its data directory is older than its"
                                     + " last exchange with %s. Start it with the newest copy of the"
@@ -185,22 +187,23 @@ public final class Handshake {
         }
     }
 
-    private boolean isAccepted(Hello hello) {
+    private boolean tryAcceptPeer(Hello hello) {
         if (peer.incarnation == 0) {
-            host.learnIncarnation(peer, hello.incarnation());
+            host.recordIncarnation(peer, hello.senderIncarnation());
             return true;
         }
-        if (hello.incarnation() != peer.incarnation) {
-            if (options.admitted().contains(hello.incarnation())) {
-                host.admit(peer, hello.incarnation());
+        if (hello.senderIncarnation() != peer.incarnation) {
+            if (options.admitted().contains(hello.senderIncarnation())) {
+                host.admitIncarnation(peer, hello.senderIncarnation());
                 return true;
             }
             return rejectForDataLoss(
                     ("its data directory has ID %016x instead of %016x. Start it with its previous"
                                     + " data directory, or rebuild that with the replace command.")
-                            .formatted(hello.incarnation(), peer.incarnation));
+                            .formatted(hello.senderIncarnation(), peer.incarnation));
         }
-        if (hello.received() < acknowledgedAtOpen || hello.sent() < receivedAtOpen) {
+        if (hello.lastReceivedSequence() < ackedSequenceAtOpen
+                || hello.lastSentSequence() < receivedSequenceAtOpen) {
             return rejectForDataLoss(
                     "its data directory is an old copy. Start it with the newest one.");
         }
@@ -208,16 +211,16 @@ public final class Handshake {
     }
 
     private boolean rejectForDataLoss(String reason) {
-        reject("%s has lost data and is rejected: %s".formatted(peer.name, reason));
+        reportRejection("%s has lost data and is rejected: %s".formatted(peer.name, reason));
         return false;
     }
 
     /// Reports why the peer was rejected, at most once per connection.
-    private void reject(String report) {
+    private void reportRejection(String rejectionMessage) {
         if (!rejectionReported) {
             rejectionReported = true;
-            nextHelloAt = host.time;
-            options.reports().accept(report);
+            nextHelloAtMillis = host.timeMillis;
+            options.reports().accept(rejectionMessage);
         }
     }
 }

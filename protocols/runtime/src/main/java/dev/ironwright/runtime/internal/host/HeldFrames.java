@@ -12,16 +12,16 @@ public final class HeldFrames {
 
     private final List<Host.Sent> frames = new ArrayList<>();
 
-    public void add(HostName to, byte[] frame) {
-        frames.add(new Host.Sent(to, frame));
+    public void add(HostName recipient, byte[] frame) {
+        frames.add(new Host.Sent(recipient, frame));
     }
 
     /// Drops the frames built for a server's previous connection.
-    public void drop(HostName to) {
-        frames.removeIf(frame -> frame.to().equals(to));
+    public void dropFramesTo(HostName recipient) {
+        frames.removeIf(frame -> frame.to().equals(recipient));
     }
 
-    public void release(Transport transport) {
+    public void sendAll(Transport transport) {
         for (var frame : frames) {
             transport.send(frame.to(), frame.message());
         }

@@ -8,62 +8,63 @@ import java.io.IOException;
 /// The [Handshake] message, in which a server reports its identity and sequence numbers to a
 /// peer.
 ///
-/// @param connection the sender's random ID for this connection
-/// @param echo the receiver's connection ID, which shows that the hello is fresh; 0 if unknown
-/// @param complete whether the sender has completed the handshake and needs no reply
-/// @param incarnation the ID of the sender's data directory
+/// @param connectionId the sender's random ID for this connection
+/// @param echoedConnectionId the receiver's connection ID, which shows that the hello is fresh;
+///     0 if unknown
+/// @param isHandshakeComplete whether the sender has completed the handshake and needs no reply
+/// @param senderIncarnation the ID of the sender's data directory
 /// @param receiverIncarnation the receiver's incarnation as known to the sender, or 0
-/// @param sent the number of the last message sent to the receiver
-/// @param received the number of the last message received from it
-/// @param acknowledged the number of the last message that it has acknowledged
+/// @param lastSentSequence the number of the last message sent to the receiver
+/// @param lastReceivedSequence the number of the last message received from it
+/// @param lastAckedSequence the number of the last message that it has acknowledged
 /// @param profile the sender's cluster and code
 record Hello(
-        int connection,
-        int echo,
-        boolean complete,
-        long incarnation,
+        int connectionId,
+        int echoedConnectionId,
+        boolean isHandshakeComplete,
+        long senderIncarnation,
         long receiverIncarnation,
-        long sent,
-        long received,
-        long acknowledged,
+        long lastSentSequence,
+        long lastReceivedSequence,
+        long lastAckedSequence,
         PeerProfile profile) {
 
     /// The version of the frame format.
-    private static final int VERSION = 2;
+    private static final int WIRE_FORMAT_VERSION = 2;
 
-    byte[] write() {
+    byte[] encode() {
         return new ByteWriter(64)
-                .put(Link.HELLO)
-                .put(VERSION)
-                .putInt(connection)
-                .putInt(echo)
-                .put(complete ? 1 : 0)
-                .putLong(incarnation)
+                .put(ReliablePeerLink.HELLO_FRAME)
+                .put(WIRE_FORMAT_VERSION)
+                .putInt(connectionId)
+                .putInt(echoedConnectionId)
+                .put(isHandshakeComplete ? 1 : 0)
+                .putLong(senderIncarnation)
                 .putLong(receiverIncarnation)
-                .putNumber(sent)
-                .putNumber(received)
-                .putNumber(acknowledged)
-                .putBytes(profile.write())
+                .putVarLong(lastSentSequence)
+                .putVarLong(lastReceivedSequence)
+                .putVarLong(lastAckedSequence)
+                .putBytes(profile.encode())
                 .finish();
     }
 
     static Hello read(ByteReader in) throws IOException {
-        int version = in.read();
-        if (version != VERSION) {
+        int version = in.readUnsignedByte();
+        if (version != WIRE_FORMAT_VERSION) {
             throw new IOException(
                     ("the peer uses wire format %d instead of %d; run the same version"
                                     + " of Ironwright on all servers")
-                            .formatted(version, VERSION));
+                            .formatted(version, WIRE_FORMAT_VERSION));
         }
         return new Hello(
                 in.readFixedInt(),
                 in.readFixedInt(),
-                in.read() == 1,
+                in.readUnsignedByte() == 1,
                 in.readLong(),
                 in.readLong(),
-                in.readNumber(),
-                in.readNumber(),
-                in.readNumber(),
+                in.readVarLong(),
+                in.readVarLong(),
+                in.readVarLong(),
                 PeerProfile.read(in.readBytes()));
     }
 }

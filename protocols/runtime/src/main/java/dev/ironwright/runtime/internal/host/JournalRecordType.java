@@ -46,20 +46,20 @@ enum JournalRecordType {
     /// 4 bytes: the digest of the host's state.
     STATE_DIGEST(31);
 
-    private static final JournalRecordType[] ALL = values();
+    private static final JournalRecordType[] ALL_TYPES = values();
 
-    final int code;
+    final int typeCode;
 
-    JournalRecordType(int code) {
-        this.code = code;
+    JournalRecordType(int typeCode) {
+        this.typeCode = typeCode;
     }
 
-    static JournalRecordType of(int code) throws IOException {
-        for (var change : ALL) {
-            if (change.code == code) {
-                return change;
+    static JournalRecordType fromCode(int typeCode) throws IOException {
+        for (var recordType : ALL_TYPES) {
+            if (recordType.typeCode == typeCode) {
+                return recordType;
             }
         }
-        throw new IOException("the journal contains the unknown record type " + code);
+        throw new IOException("the journal contains the unknown record type " + typeCode);
     }
 }

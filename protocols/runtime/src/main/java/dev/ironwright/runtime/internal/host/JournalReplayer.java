@@ -16,13 +16,13 @@ final class JournalReplayer implements Journal.Replay {
 
     private final DurableHost durableHost;
     private HostSetup setup;
-    private Upgrade upgrade;
-    private Optional<ScopedValue<Boolean>> hashOrder = Optional.empty();
+    private UpgradeCheck upgrade;
+    private Optional<ScopedValue<Boolean>> legacyHashOrderFlag = Optional.empty();
 
     JournalReplayer(DurableHost durableHost, HostSetup setup) {
         this.durableHost = durableHost;
         this.setup = setup;
-        upgrade = new Upgrade(setup, Map.of(), Map.of(), false);
+        upgrade = new UpgradeCheck(setup, Map.of(), Map.of(), false);
     }
 
     @Override
@@ -31,136 +31,145 @@ final class JournalReplayer implements Journal.Replay {
             Map<String, String> currentProperties,
             boolean forced)
             throws IOException {
-        upgrade = new Upgrade(setup, storedProperties, currentProperties, forced);
-        upgrade.check();
-        hashOrder = upgrade.hashOrder();
+        upgrade = new UpgradeCheck(setup, storedProperties, currentProperties, forced);
+        upgrade.rejectUnsafeChanges();
+        legacyHashOrderFlag = upgrade.legacyHashOrderFlag();
         if (!storedProperties.equals(currentProperties)) {
-            setup = upgrade.previous();
-            inStoredOrder(() -> durableHost.reset(setup));
+            setup = upgrade.previousSetup();
+            runWithStoredHashOrder(() -> durableHost.reset(setup));
         }
     }
 
     @Override
     public Optional<Journal.Migration> finish() throws IOException {
-        var properties = upgrade.properties(durableHost.host);
-        durableHost.baseline = properties.getOrDefault(Upgrade.BASELINE, "");
-        if (properties.equals(upgrade.stored()) && !upgrade.forced()) {
+        var properties = upgrade.propertiesToStore(durableHost.host);
+        durableHost.upgradeBaseline = properties.getOrDefault(UpgradeCheck.BASELINE_DIGEST_KEY, "");
+        if (properties.equals(upgrade.storedProperties()) && !upgrade.isForced()) {
             return Optional.empty();
         }
-        var state = Snapshots.verified(durableHost.state(), durableHost.setup());
-        durableHost.host = durableHost.setup().restore(ReplayDigests.encode(durableHost.host));
-        return Optional.of(new Journal.Migration(properties, state));
+        var snapshotBytes =
+                Snapshots.encodeAndVerify(durableHost.captureSnapshot(), durableHost.setup());
+        durableHost.host =
+                durableHost.setup().restore(ReplayDigests.encodeHostState(durableHost.host));
+        return Optional.of(new Journal.Migration(properties, snapshotBytes));
     }
 
     @Override
-    public void snapshot(byte[] state) throws IOException {
-        inStoredOrder(() -> HostState.read(state, durableHost, setup));
-        durableHost.log().begin(durableHost.time);
+    public void snapshot(byte[] snapshotBytes) throws IOException {
+        runWithStoredHashOrder(() -> HostSnapshot.restoreInto(snapshotBytes, durableHost, setup));
+        durableHost.journalBuffer().reset(durableHost.timeMillis);
     }
 
     @Override
-    public void changes(ByteBuffer changes) throws IOException {
-        upgrade.checkReplay();
-        inStoredOrder(() -> replay(new ByteReader(changes)));
+    public void changes(ByteBuffer journalRecords) throws IOException {
+        upgrade.checkReplayAllowed();
+        runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
     }
 
-    private interface Action {
+    private interface ReplayAction {
         void run() throws IOException;
     }
 
     /// Runs the action with the iteration order of sets and maps that was in effect when the
     /// journal was written, so that replay gives the same results.
-    private void inStoredOrder(Action action) throws IOException {
-        if (hashOrder.isEmpty()) {
+    private void runWithStoredHashOrder(ReplayAction action) throws IOException {
+        if (legacyHashOrderFlag.isEmpty()) {
             action.run();
             return;
         }
-        ScopedValue.where(hashOrder.get(), true)
+        ScopedValue.where(legacyHashOrderFlag.get(), true)
                 .call(() -> {
                     action.run();
                     return true;
                 });
     }
 
-    private void replay(ByteReader in) throws IOException {
+    private void replayRecords(ByteReader in) throws IOException {
         while (in.hasMore()) {
-            apply(JournalRecordType.of(in.read()), in);
+            applyRecord(JournalRecordType.fromCode(in.readUnsignedByte()), in);
             // Actions must run only where the journal recorded them.
             durableHost.suppressImplicitActions();
-            durableHost.drain();
+            durableHost.routeOutput();
         }
         durableHost.takeReplies();
-        durableHost.digests.takeOutput();
-        durableHost.log().begin(durableHost.time);
+        durableHost.digests.takeOutputDigest();
+        durableHost.journalBuffer().reset(durableHost.timeMillis);
     }
 
-    private void apply(JournalRecordType change, ByteReader in) throws IOException {
-        switch (change) {
-            case TIME -> durableHost.advance(in.readNumber());
-            case CONSUMED -> expect(Reception.TAKEN, receive(in));
-            case DEFERRED -> expect(Reception.SKIPPED, receive(in));
-            case MALFORMED -> skipMalformed(peer(in));
-            case SELF_CONSUMED -> expect(Reception.TAKEN, durableHost.receiveFromSelf());
-            case SELF_DEFERRED -> expect(Reception.SKIPPED, durableHost.receiveFromSelf());
-            case RETRIED -> expect(Reception.TAKEN, durableHost.retry(in.readInt()));
-            case DEFERRED_DROPPED -> durableHost.dropDeferred(in.readInt());
-            case ACTION_ROUNDS -> act(in.readNumber());
-            case INCARNATION_LEARNED -> durableHost.learnIncarnation(peer(in), in.readLong());
-            case ADMITTED -> durableHost.admit(peer(in), in.readLong());
-            case ACKNOWLEDGED -> durableHost.acknowledge(peer(in), in.readNumber());
-            case LOST -> durableHost.dropQueuedBefore(peer(in), in.readNumber());
-            case SKIPPED_TO -> durableHost.skipTo(peer(in), in.readNumber());
+    private void applyRecord(JournalRecordType recordType, ByteReader in) throws IOException {
+        switch (recordType) {
+            case TIME -> durableHost.advanceClock(in.readVarLong());
+            case CONSUMED -> requireEqual(Reception.TAKEN, replayReceive(in));
+            case DEFERRED -> requireEqual(Reception.SKIPPED, replayReceive(in));
+            case MALFORMED -> skipMalformed(readPeer(in));
+            case SELF_CONSUMED -> requireEqual(Reception.TAKEN, durableHost.receiveFromSelf());
+            case SELF_DEFERRED -> requireEqual(Reception.SKIPPED, durableHost.receiveFromSelf());
+            case RETRIED ->
+                    requireEqual(Reception.TAKEN, durableHost.retryDeferred(in.readVarInt()));
+            case DEFERRED_DROPPED -> durableHost.dropDeferred(in.readVarInt());
+            case ACTION_ROUNDS -> replayActionRounds(in.readVarLong());
+            case INCARNATION_LEARNED -> durableHost.recordIncarnation(readPeer(in), in.readLong());
+            case ADMITTED -> durableHost.admitIncarnation(readPeer(in), in.readLong());
+            case ACKNOWLEDGED -> durableHost.acknowledge(readPeer(in), in.readVarLong());
+            case LOST -> durableHost.dropQueuedBefore(readPeer(in), in.readVarLong());
+            case SKIPPED_TO -> durableHost.skipIncomingTo(readPeer(in), in.readVarLong());
             case OUTPUT_DIGEST ->
-                    verify("output", in.readFixedInt(), durableHost.digests.takeOutput());
+                    verifyDigest(
+                            "output", in.readFixedInt(), durableHost.digests.takeOutputDigest());
             case STATE_DIGEST ->
-                    verify(
+                    verifyDigest(
                             "state",
                             in.readFixedInt(),
-                            ReplayDigests.unorderedHash(ReplayDigests.encode(durableHost.host)));
-            case SUPERSEDED -> durableHost.supersede(peer(in), in.readNumber());
-            case SENT -> expect(in.readNumber(), durableHost.sent);
+                            ReplayDigests.unorderedHash(
+                                    ReplayDigests.encodeHostState(durableHost.host)));
+            case SUPERSEDED -> durableHost.replaceUnsentWithNewest(readPeer(in), in.readVarLong());
+            case SENT -> requireEqual(in.readVarLong(), durableHost.sentMessageCount);
         }
     }
 
-    private Reception receive(ByteReader in) throws IOException {
-        int server = in.readInt();
-        return durableHost.receive(server == 0 ? in.readName() : peer(server).name, in.readBytes());
+    private Reception replayReceive(ByteReader in) throws IOException {
+        int serverNumber = in.readVarInt();
+        return durableHost.receive(
+                serverNumber == 0 ? in.readHostName() : peerByNumber(serverNumber).name,
+                in.readBytes());
     }
 
     private void skipMalformed(Peer peer) {
-        if (peer == durableHost.self()) {
-            peer.outbox.removeBefore(peer.outbox.first() + 1);
+        if (peer == durableHost.selfPeer()) {
+            peer.outbox.removeBefore(peer.outbox.firstSequence() + 1);
         } else {
-            peer.received++;
+            peer.lastReceivedSequence++;
         }
     }
 
-    private void act(long times) throws IOException {
-        for (long i = 0; i < times; i++) {
-            expect(true, durableHost.act());
+    private void replayActionRounds(long roundCount) throws IOException {
+        for (long i = 0; i < roundCount; i++) {
+            requireEqual(true, durableHost.runActionRound());
         }
     }
 
-    private Peer peer(ByteReader in) throws IOException {
-        return peer(in.readInt());
+    private Peer readPeer(ByteReader in) throws IOException {
+        return peerByNumber(in.readVarInt());
     }
 
-    private Peer peer(int server) throws IOException {
-        if (server < 1 || server > setup.hosts().size()) {
-            throw new IOException("the journal refers to the unknown server number " + server);
+    private Peer peerByNumber(int serverNumber) throws IOException {
+        if (serverNumber < 1 || serverNumber > setup.hosts().size()) {
+            throw new IOException(
+                    "the journal refers to the unknown server number " + serverNumber);
         }
-        return durableHost.peers().get(server - 1);
+        return durableHost.peers().get(serverNumber - 1);
     }
 
-    private void verify(String subject, int storedDigest, int replayedDigest) throws IOException {
-        if (storedDigest != replayedDigest && !upgrade.forced()) {
+    private void verifyDigest(String digestName, int storedDigest, int replayedDigest)
+            throws IOException {
+        if (storedDigest != replayedDigest && !upgrade.isForced()) {
             throw new IOException(
                     "replaying the journal produced different %s than the original run. The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
-                            .formatted(subject, setup.self()));
+                            .formatted(digestName, setup.self()));
         }
     }
 
-    private static void expect(Object expected, Object actual) throws IOException {
+    private static void requireEqual(Object expected, Object actual) throws IOException {
         if (!expected.equals(actual)) {
             throw new IOException(
                     ("replaying the journal diverged from the original run: expected %s but got %s."

@@ -10,7 +10,7 @@ public final class Peer {
     public final HostName name;
 
     /// The index in the configuration's server list.
-    final int index;
+    final int serverIndex;
 
     public final Outbox outbox = new Outbox();
 
@@ -18,24 +18,24 @@ public final class Peer {
     long incarnation;
 
     /// The number of the last message received from the member.
-    long received;
+    long lastReceivedSequence;
 
     /// The number of the last message that the member has acknowledged as durable.
-    long acknowledged;
+    long lastAckedSequence;
 
     /// Whether its last hello came from another cluster. Not stored.
-    boolean foreign;
+    boolean isFromOtherCluster;
 
-    Peer(HostName name, int index) {
+    Peer(HostName name, int serverIndex) {
         this.name = name;
-        this.index = index;
+        this.serverIndex = serverIndex;
     }
 
     /// Resets the sequence numbers for a new incarnation.
-    void replaceBy(long newIncarnation) {
+    void resetForIncarnation(long newIncarnation) {
         incarnation = newIncarnation;
-        received = 0;
-        acknowledged = 0;
-        outbox.renumber();
+        lastReceivedSequence = 0;
+        lastAckedSequence = 0;
+        outbox.renumberFromOne();
     }
 }

@@ -9,41 +9,42 @@ import java.util.TreeMap;
 /// Buffers out-of-order frames until the preceding messages arrive.
 final class ReorderBuffer {
 
-    private final long limit;
-    private final TreeMap<Long, Frame> frames = new TreeMap<>();
-    private long bytes;
+    private final long limitBytes;
+    private final TreeMap<Long, Frame> framesBySequence = new TreeMap<>();
+    private long bufferedBytes;
 
     /// A buffered frame: its first sequence number, undecoded messages and size.
-    record Frame(long number, ByteReader messages, int bytes) {}
+    record Frame(long firstSequence, ByteReader messageReader, int sizeBytes) {}
 
-    /// @param limit the buffered bytes at which further frames are dropped
-    ReorderBuffer(long limit) {
-        this.limit = limit;
+    /// @param limitBytes the buffered bytes at which further frames are dropped
+    ReorderBuffer(long limitBytes) {
+        this.limitBytes = limitBytes;
     }
 
     boolean isEmpty() {
-        return frames.isEmpty();
+        return framesBySequence.isEmpty();
     }
 
     void add(Frame frame) {
-        if (bytes < limit && frames.putIfAbsent(frame.number, frame) == null) {
-            bytes += frame.bytes;
+        if (bufferedBytes < limitBytes
+                && framesBySequence.putIfAbsent(frame.firstSequence, frame) == null) {
+            bufferedBytes += frame.sizeBytes;
         }
     }
 
     /// Removes and returns a frame that starts at or before this sequence number, or returns
     /// null.
-    @Nullable Frame next(long number) {
-        if (frames.isEmpty() || frames.firstKey() > number) {
+    @Nullable Frame pollDeliverable(long sequenceNumber) {
+        if (framesBySequence.isEmpty() || framesBySequence.firstKey() > sequenceNumber) {
             return null;
         }
-        var first = frames.pollFirstEntry().getValue();
-        bytes -= first.bytes;
-        return first;
+        var firstFrame = framesBySequence.pollFirstEntry().getValue();
+        bufferedBytes -= firstFrame.sizeBytes;
+        return firstFrame;
     }
 
     void clear() {
-        frames.clear();
-        bytes = 0;
+        framesBySequence.clear();
+        bufferedBytes = 0;
     }
 }

@@ -12,33 +12,34 @@ public final class ReplayDigests {
     /// Encoding a larger state would stall the host's loop.
     private static final int MAX_STATE_BYTES = 256 << 10;
 
-    private static final long STATE_INTERVAL_MILLIS = 1000;
-    private static final int[] WEIGHTS = new Random(1).ints(256).toArray();
+    private static final long STATE_DIGEST_INTERVAL_MILLIS = 1000;
+    private static final int[] BYTE_HASH_WEIGHTS = new Random(1).ints(256).toArray();
 
     private final CRC32C crc = new CRC32C();
-    private int output;
-    private int stateBytes;
-    private long journalBytes;
-    private long nextStateAt;
+    private int outputDigest;
+    private int lastStateSizeBytes;
+    private long journalBytesSinceDigest;
+    private long nextStateDigestAtMillis;
 
     /// Hashes bytes regardless of their order, because a state machine's `save()` may list the
     /// entries of a hash table in another order in each JVM.
     static int unorderedHash(byte[] bytes) {
-        int sum = 0;
-        for (byte each : bytes) {
-            sum += WEIGHTS[each & 0xFF];
+        int weightSum = 0;
+        for (byte byteValue : bytes) {
+            weightSum += BYTE_HASH_WEIGHTS[byteValue & 0xFF];
         }
-        return sum;
+        return weightSum;
     }
 
-    static byte[] encode(Host host) throws IOException {
-        return Snapshots.withLargeStack(host.state()::get);
+    static byte[] encodeHostState(Host host) throws IOException {
+        return Snapshots.callWithLargeStack(host.state()::get);
     }
 
     /// Adds a message to the output digest. A message to a server may contain a saved state.
-    void add(Host.Sent sent, boolean toServer) {
-        int hash = toServer ? unorderedHash(sent.message()) : checksum(sent.message());
-        output = 31 * (31 * output + sent.to().index()) + hash;
+    void addToOutputDigest(Host.Sent sentMessage, boolean isToServer) {
+        int hash =
+                isToServer ? unorderedHash(sentMessage.message()) : checksum(sentMessage.message());
+        outputDigest = 31 * (31 * outputDigest + sentMessage.to().index()) + hash;
     }
 
     private int checksum(byte[] bytes) {
@@ -48,27 +49,32 @@ public final class ReplayDigests {
     }
 
     /// Returns the digest of the messages since the last call.
-    int takeOutput() {
-        int digest = output;
-        output = 0;
+    int takeOutputDigest() {
+        int digest = outputDigest;
+        outputDigest = 0;
         return digest;
     }
 
     /// Ends a frame. State digests are spaced so that their cost is linear in the journal size.
-    public void append(ChangeLog log, Host host) {
-        log.add(JournalRecordType.OUTPUT_DIGEST, log.time()).putInt(takeOutput());
-        journalBytes += log.size();
-        if (stateBytes > Math.min(journalBytes, MAX_STATE_BYTES) || log.time() < nextStateAt) {
+    public void appendDigestRecords(JournalBuffer journalBuffer, Host host) {
+        journalBuffer
+                .appendRecord(JournalRecordType.OUTPUT_DIGEST, journalBuffer.lastRecordMillis())
+                .putInt(takeOutputDigest());
+        journalBytesSinceDigest += journalBuffer.sizeBytes();
+        if (lastStateSizeBytes > Math.min(journalBytesSinceDigest, MAX_STATE_BYTES)
+                || journalBuffer.lastRecordMillis() < nextStateDigestAtMillis) {
             return;
         }
-        journalBytes = 0;
-        nextStateAt = log.time() + STATE_INTERVAL_MILLIS;
+        journalBytesSinceDigest = 0;
+        nextStateDigestAtMillis = journalBuffer.lastRecordMillis() + STATE_DIGEST_INTERVAL_MILLIS;
         try {
-            var state = encode(host);
-            stateBytes = state.length;
-            log.add(JournalRecordType.STATE_DIGEST, log.time()).putInt(unorderedHash(state));
+            var encodedState = encodeHostState(host);
+            lastStateSizeBytes = encodedState.length;
+            journalBuffer
+                    .appendRecord(JournalRecordType.STATE_DIGEST, journalBuffer.lastRecordMillis())
+                    .putInt(unorderedHash(encodedState));
         } catch (IOException _) {
-            stateBytes = Integer.MAX_VALUE; // The next snapshot reports the failure.
+            lastStateSizeBytes = Integer.MAX_VALUE; // The next snapshot reports the failure.
         }
     }
 }

@@ -8,18 +8,18 @@ public final class RetransmissionTimeout {
     private static final long MIN_MILLIS = 40;
     private static final long MAX_MILLIS = 8000;
 
-    private final boolean losesFrames;
+    private final boolean isLossyTransport;
     private long baseMillis = DEFAULT_MILLIS;
     private long currentMillis = DEFAULT_MILLIS;
 
     /// The number of the message whose round trip is being measured, or 0.
-    private long sampledMessage;
+    private long sampledSequence;
 
-    private long sampleSentAt;
+    private long sampleSentAtMillis;
 
-    /// @param losesFrames whether frames can be lost while the connection is open
-    public RetransmissionTimeout(boolean losesFrames) {
-        this.losesFrames = losesFrames;
+    /// @param isLossyTransport whether frames can be lost while the connection is open
+    public RetransmissionTimeout(boolean isLossyTransport) {
+        this.isLossyTransport = isLossyTransport;
     }
 
     long millis() {
@@ -27,29 +27,29 @@ public final class RetransmissionTimeout {
     }
 
     /// Records the first transmission of a message.
-    void sent(long number, long time) {
-        if (losesFrames && sampledMessage == 0) {
-            sampledMessage = number;
-            sampleSentAt = time;
+    void onMessageSent(long sequenceNumber, long nowMillis) {
+        if (isLossyTransport && sampledSequence == 0) {
+            sampledSequence = sequenceNumber;
+            sampleSentAtMillis = nowMillis;
         }
     }
 
     /// Records that all messages up to this number are acknowledged.
-    void acknowledged(long number, long time) {
-        if (sampledMessage != 0 && number >= sampledMessage) {
+    void onAcknowledged(long sequenceNumber, long nowMillis) {
+        if (sampledSequence != 0 && sequenceNumber >= sampledSequence) {
             baseMillis =
                     Math.clamp(
-                            (7 * baseMillis + 4 * (time - sampleSentAt)) / 8,
+                            (7 * baseMillis + 4 * (nowMillis - sampleSentAtMillis)) / 8,
                             MIN_MILLIS,
                             DEFAULT_MILLIS);
-            sampledMessage = 0;
+            sampledSequence = 0;
         }
         currentMillis = baseMillis;
     }
 
     /// Backs off after a timeout. Retransmitted messages give no valid round-trip sample.
     void backOff() {
-        sampledMessage = 0;
+        sampledSequence = 0;
         baseMillis = Math.min(DEFAULT_MILLIS, 2 * baseMillis);
         currentMillis = Math.min(MAX_MILLIS, 2 * currentMillis);
     }

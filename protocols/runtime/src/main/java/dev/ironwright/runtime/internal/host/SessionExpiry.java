@@ -12,15 +12,15 @@ import java.util.Map;
 public final class SessionExpiry {
 
     /// How long a server keeps the session of a disconnected client.
-    static final int SECONDS = 15;
+    static final int EXPIRY_SECONDS = 15;
 
     private final DurableHost host;
     private final Transport transport;
 
     /// Counts sweeps instead of comparing times, so a clock jump cannot expire a session.
-    private Map<HostName, Integer> absences = Map.of();
+    private Map<HostName, Integer> disconnectedSeconds = Map.of();
 
-    private long nextSweep;
+    private long nextSweepAtMillis;
 
     public SessionExpiry(DurableHost host, Transport transport) {
         this.host = host;
@@ -28,20 +28,25 @@ public final class SessionExpiry {
     }
 
     /// Queues the end of each expired session behind the frames that its client has sent.
-    public void sweep(FrameQueue inbox) {
-        if (host.time < nextSweep || !(host.host instanceof SessionHost sessions)) {
+    public void expireDisconnected(FrameQueue inbox) {
+        if (host.timeMillis < nextSweepAtMillis
+                || !(host.host instanceof SessionHost sessionHost)) {
             return;
         }
-        nextSweep = host.time + 1000;
-        var updatedAbsences = new HashMap<HostName, Integer>();
-        for (var client : sessions.clients()) {
-            int seconds = transport.isConnected(client) ? 0 : absences.getOrDefault(client, 0) + 1;
+        nextSweepAtMillis = host.timeMillis + 1000;
+        var newDisconnectedSeconds = new HashMap<HostName, Integer>();
+        for (var client : sessionHost.clients()) {
+            int secondsDisconnected =
+                    transport.isConnected(client)
+                            ? 0
+                            : disconnectedSeconds.getOrDefault(client, 0) + 1;
             boolean sessionEnded =
-                    seconds > SECONDS && inbox.offer(client, SessionEnvelope.END.bytes());
-            if (seconds > 0 && !sessionEnded) {
-                updatedAbsences.put(client, seconds);
+                    secondsDisconnected > EXPIRY_SECONDS
+                            && inbox.offer(client, SessionEnvelope.END.emptyFrame());
+            if (secondsDisconnected > 0 && !sessionEnded) {
+                newDisconnectedSeconds.put(client, secondsDisconnected);
             }
         }
-        absences = updatedAbsences;
+        disconnectedSeconds = newDisconnectedSeconds;
     }
 }

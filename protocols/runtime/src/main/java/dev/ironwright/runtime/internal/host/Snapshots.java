@@ -15,48 +15,55 @@ import java.util.function.Supplier;
 public final class Snapshots {
 
     /// Enough for the nesting limit of generated codecs. Only the pages in use take memory.
-    private static final long STACK_BYTES = 512L << 20;
+    private static final long LARGE_STACK_BYTES = 512L << 20;
 
     private Snapshots() {}
 
     /// Captures the state. The supplier cancels a snapshot that cannot be restored.
-    public static Supplier<byte[]> capture(DurableHost host, Consumer<String> reports) {
-        var state = host.state();
+    public static Supplier<byte[]> capture(DurableHost host, Consumer<String> errorReporter) {
+        var stateEncoder = host.captureSnapshot();
         return () -> {
             try {
-                return verified(state, host.setup());
+                return encodeAndVerify(stateEncoder, host.setup());
             } catch (IOException e) {
-                reports.accept("The journal is kept and will grow, because " + e.getMessage());
+                errorReporter.accept(
+                        "The journal is kept and will grow, because " + e.getMessage());
                 throw new CancellationException(e.getMessage());
             }
         };
     }
 
     /// Encodes a state and checks that the result decodes to the same state.
-    public static byte[] verified(Supplier<byte[]> state, HostSetup setup) throws IOException {
+    public static byte[] encodeAndVerify(Supplier<byte[]> stateEncoder, HostSetup setup)
+            throws IOException {
         try {
-            var bytes = withLargeStack(state::get);
-            var copy = new DurableHost(setup);
-            copy.replay().snapshot(bytes);
-            var reencodedState = withLargeStack(copy.state()::get);
-            if (ReplayDigests.unorderedHash(bytes) != ReplayDigests.unorderedHash(reencodedState)) {
+            var encodedState = callWithLargeStack(stateEncoder::get);
+            var restoredHost = new DurableHost(setup);
+            restoredHost.journalReplayer().snapshot(encodedState);
+            var reencodedState = callWithLargeStack(restoredHost.captureSnapshot()::get);
+            if (ReplayDigests.unorderedHash(encodedState)
+                    != ReplayDigests.unorderedHash(reencodedState)) {
                 throw new IOException("the restored state differs. Check save() and restore().");
             }
-            return bytes;
+            return encodedState;
         } catch (IOException e) {
             throw new IOException("the snapshot cannot be read back: " + e.getMessage(), e);
         }
     }
 
     /// Runs a codec, and repeats it on a large stack if the current stack overflows.
-    public static <T> T withLargeStack(Callable<T> codec) throws IOException {
+    public static <T> T callWithLargeStack(Callable<T> codec) throws IOException {
         try {
             var task = new FutureTask<>(codec);
             task.run();
             if (task.state() == Future.State.FAILED
                     && task.exceptionNow() instanceof StackOverflowError) {
                 task = new FutureTask<>(codec);
-                Thread.ofPlatform().daemon().name("snapshot").stackSize(STACK_BYTES).start(task);
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("snapshot")
+                        .stackSize(LARGE_STACK_BYTES)
+                        .start(task);
             }
             return task.get();
         } catch (ExecutionException e) {

@@ -9,25 +9,25 @@ import java.nio.charset.StandardCharsets;
 /// Decodes the variable-length binary format of [ByteWriter], and rejects malformed input.
 public final class ByteReader {
 
-    private final ByteBuffer bytes;
+    private final ByteBuffer buffer;
 
-    public ByteReader(ByteBuffer bytes) {
-        this.bytes = bytes;
+    public ByteReader(ByteBuffer buffer) {
+        this.buffer = buffer;
     }
 
     public boolean hasMore() {
-        return bytes.hasRemaining();
+        return buffer.hasRemaining();
     }
 
-    public int read() throws IOException {
+    public int readUnsignedByte() throws IOException {
         requireRemaining(1);
-        return bytes.get() & 0xFF;
+        return buffer.get() & 0xFF;
     }
 
-    public long readNumber() throws IOException {
+    public long readVarLong() throws IOException {
         long number = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int nextByte = read();
+            int nextByte = readUnsignedByte();
             number |= (long) (nextByte & 0x7F) << shift;
             if (nextByte < 0x80) {
                 return number;
@@ -38,16 +38,16 @@ public final class ByteReader {
 
     public int readFixedInt() throws IOException {
         requireRemaining(4);
-        return bytes.getInt();
+        return buffer.getInt();
     }
 
     public long readLong() throws IOException {
         requireRemaining(8);
-        return bytes.getLong();
+        return buffer.getLong();
     }
 
-    public int readInt() throws IOException {
-        long number = readNumber();
+    public int readVarInt() throws IOException {
+        long number = readVarLong();
         if (number < 0 || number > Integer.MAX_VALUE) {
             throw new IOException("expected a non-negative 32-bit integer, but found " + number);
         }
@@ -55,22 +55,22 @@ public final class ByteReader {
     }
 
     public byte[] readBytes() throws IOException {
-        int length = readInt();
+        int length = readVarInt();
         requireRemaining(length);
-        var result = new byte[length];
-        bytes.get(result);
-        return result;
+        var byteArray = new byte[length];
+        buffer.get(byteArray);
+        return byteArray;
     }
 
-    public HostName readName() throws IOException {
-        return new HostName(new String(readBytes(), StandardCharsets.UTF_8), readInt());
+    public HostName readHostName() throws IOException {
+        return new HostName(new String(readBytes(), StandardCharsets.UTF_8), readVarInt());
     }
 
     private void requireRemaining(int length) throws IOException {
-        if (bytes.remaining() < length) {
+        if (buffer.remaining() < length) {
             throw new IOException(
                     "the data is truncated: expected %d more bytes but found %d"
-                            .formatted(length, bytes.remaining()));
+                            .formatted(length, buffer.remaining()));
         }
     }
 }

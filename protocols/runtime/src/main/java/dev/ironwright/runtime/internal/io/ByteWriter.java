@@ -16,7 +16,7 @@ public final class ByteWriter {
         bytes = new byte[capacity];
     }
 
-    public static int lengthOf(long number) {
+    public static int varLongLength(long number) {
         return number == 0 ? 1 : (70 - Long.numberOfLeadingZeros(number)) / 7;
     }
 
@@ -34,8 +34,8 @@ public final class ByteWriter {
         return this;
     }
 
-    public ByteWriter putNumber(long number) {
-        ensureCapacity(lengthOf(number));
+    public ByteWriter putVarLong(long number) {
+        ensureCapacity(varLongLength(number));
         long remainingBits = number;
         while ((remainingBits & ~0x7FL) != 0) {
             bytes[size++] = (byte) (remainingBits | 0x80);
@@ -62,28 +62,29 @@ public final class ByteWriter {
     }
 
     /// Writes the length, then the bytes.
-    public ByteWriter putBytes(byte[] values) {
-        putNumber(values.length);
-        ensureCapacity(values.length);
-        System.arraycopy(values, 0, bytes, size, values.length);
-        size += values.length;
+    public ByteWriter putBytes(byte[] payload) {
+        putVarLong(payload.length);
+        ensureCapacity(payload.length);
+        System.arraycopy(payload, 0, bytes, size, payload.length);
+        size += payload.length;
         return this;
     }
 
-    public ByteWriter putName(HostName name) {
-        return putBytes(name.role().getBytes(StandardCharsets.UTF_8)).putNumber(name.index());
+    public ByteWriter putHostName(HostName name) {
+        return putBytes(name.role().getBytes(StandardCharsets.UTF_8)).putVarLong(name.index());
     }
 
-    private void ensureCapacity(int additional) {
-        if (bytes.length - size < additional) {
+    private void ensureCapacity(int additionalBytes) {
+        if (bytes.length - size < additionalBytes) {
             bytes =
                     Arrays.copyOf(
-                            bytes, Math.max(Math.addExact(size, additional), 2 * bytes.length));
+                            bytes,
+                            Math.max(Math.addExact(size, additionalBytes), 2 * bytes.length));
         }
     }
 
     /// Returns the contents without copying. Later writes may modify them.
-    public ByteBuffer view() {
+    public ByteBuffer asByteBuffer() {
         return ByteBuffer.wrap(bytes, 0, size);
     }
 

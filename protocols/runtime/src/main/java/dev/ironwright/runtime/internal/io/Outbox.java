@@ -7,109 +7,111 @@ import java.util.List;
 public final class Outbox {
 
     /// The approximate memory overhead per message, in bytes.
-    private static final int OVERHEAD = 32;
+    private static final int MESSAGE_OVERHEAD_BYTES = 32;
 
-    private byte[][] ring = new byte[16][];
-    private long first = 1;
-    private long end = 1;
-    private long bytes;
-    private long largest;
+    private byte[][] ringBuffer = new byte[16][];
+    private long firstSequence = 1;
+    private long endSequence = 1;
+    private long totalBytes;
+    private long largestMessageBytes;
 
-    public static long cost(byte[] message) {
-        return (long) message.length + OVERHEAD;
+    public static long memoryBytes(byte[] message) {
+        return (long) message.length + MESSAGE_OVERHEAD_BYTES;
     }
 
-    /// Returns the oldest sequence number, or [#end] if the outbox is empty.
-    public long first() {
-        return first;
+    /// Returns the oldest sequence number, or [#endSequence] if the outbox is empty.
+    public long firstSequence() {
+        return firstSequence;
     }
 
     /// Returns the sequence number of the next message to be added.
-    public long end() {
-        return end;
+    public long endSequence() {
+        return endSequence;
     }
 
     /// Returns the cost of the largest message added since the outbox was last empty.
-    public long largest() {
-        return largest;
+    public long largestMessageBytes() {
+        return largestMessageBytes;
     }
 
     public boolean isEmpty() {
-        return first == end;
+        return firstSequence == endSequence;
     }
 
-    public long bytes() {
-        return bytes;
+    public long totalBytes() {
+        return totalBytes;
     }
 
     /// Returns the size without the oldest message, which is exempt from the queue limit.
-    public long bytesBehindFirst() {
-        return isEmpty() ? 0 : bytes - cost(get(first));
+    public long bytesExcludingOldest() {
+        return isEmpty() ? 0 : totalBytes - memoryBytes(get(firstSequence));
     }
 
-    public byte[] get(long number) {
-        return ring[slot(number)];
+    public byte[] get(long sequenceNumber) {
+        return ringBuffer[ringIndex(sequenceNumber)];
     }
 
-    private int slot(long number) {
-        return (int) number & (ring.length - 1);
+    private int ringIndex(long sequenceNumber) {
+        return (int) sequenceNumber & (ringBuffer.length - 1);
     }
 
     public void add(byte[] message) {
-        if (end - first == ring.length) {
-            var largerRing = new byte[2 * ring.length][];
-            for (long number = first; number < end; number++) {
-                largerRing[(int) number & (largerRing.length - 1)] = get(number);
+        if (endSequence - firstSequence == ringBuffer.length) {
+            var largerRing = new byte[2 * ringBuffer.length][];
+            for (long sequenceNumber = firstSequence;
+                    sequenceNumber < endSequence;
+                    sequenceNumber++) {
+                largerRing[(int) sequenceNumber & (largerRing.length - 1)] = get(sequenceNumber);
             }
-            ring = largerRing;
+            ringBuffer = largerRing;
         }
-        largest = Math.max(isEmpty() ? 0 : largest, cost(message));
-        ring[slot(end)] = message;
-        end++;
-        bytes += cost(message);
+        largestMessageBytes = Math.max(isEmpty() ? 0 : largestMessageBytes, memoryBytes(message));
+        ringBuffer[ringIndex(endSequence)] = message;
+        endSequence++;
+        totalBytes += memoryBytes(message);
     }
 
     /// Removes the messages below this number.
     @SuppressWarnings("NullAway")
     public // A slot outside of first to end is never read.
-    void removeBefore(long number) {
-        for (; first < Math.min(number, end); first++) {
-            bytes -= cost(get(first));
-            ring[slot(first)] = null;
+    void removeBefore(long sequenceNumber) {
+        for (; firstSequence < Math.min(sequenceNumber, endSequence); firstSequence++) {
+            totalBytes -= memoryBytes(get(firstSequence));
+            ringBuffer[ringIndex(firstSequence)] = null;
         }
     }
 
     /// Replaces all messages from this number on with the newest one.
     @SuppressWarnings("NullAway")
     public // A slot outside of first to end is never read.
-    void supersede(long number) {
-        var newestMessage = get(end - 1);
-        while (end > number) {
-            end--;
-            bytes -= cost(get(end));
-            ring[slot(end)] = null;
+    void replaceTailWithNewest(long sequenceNumber) {
+        var newestMessage = get(endSequence - 1);
+        while (endSequence > sequenceNumber) {
+            endSequence--;
+            totalBytes -= memoryBytes(get(endSequence));
+            ringBuffer[ringIndex(endSequence)] = null;
         }
         add(newestMessage);
     }
 
     /// Renumbers the messages from 1, for a replacement peer.
-    public void renumber() {
+    public void renumberFromOne() {
         restore(1, messages());
     }
 
     /// Replaces the contents with messages that start at the given sequence number.
-    public void restore(long number, List<byte[]> messages) {
-        ring = new byte[16][];
-        first = number;
-        end = number;
-        bytes = 0;
+    public void restore(long startSequence, List<byte[]> messages) {
+        ringBuffer = new byte[16][];
+        firstSequence = startSequence;
+        endSequence = startSequence;
+        totalBytes = 0;
         messages.forEach(this::add);
     }
 
     public List<byte[]> messages() {
-        var storedMessages = new ArrayList<byte[]>((int) (end - first));
-        for (long number = first; number < end; number++) {
-            storedMessages.add(get(number));
+        var storedMessages = new ArrayList<byte[]>((int) (endSequence - firstSequence));
+        for (long sequenceNumber = firstSequence; sequenceNumber < endSequence; sequenceNumber++) {
+            storedMessages.add(get(sequenceNumber));
         }
         return storedMessages;
     }

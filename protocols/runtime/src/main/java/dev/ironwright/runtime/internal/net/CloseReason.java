@@ -30,7 +30,7 @@ public enum CloseReason {
     TOO_MANY;
 
     /// Returns the JSON key, such as `badFrame`.
-    String key() {
+    String jsonKey() {
         var text = new StringBuilder();
         for (var word : name().toLowerCase(Locale.ROOT).split("_", -1)) {
             text.append(

@@ -23,57 +23,58 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     private static final int HEARTBEAT_TIMEOUT_TICKS = 10;
 
     /// Marks a heartbeat, which may also turn replies off or on.
-    private static final int HEARTBEAT = -1;
+    private static final int HEARTBEAT_CLIENT_ID = -1;
 
-    private static final byte[] EMPTY = {};
-    private static final byte[] REPLIES_ON = {0};
-    private static final byte[] REPLIES_OFF = {1};
+    private static final byte[] EMPTY_FRAME = {};
+    private static final byte[] REPLIES_ON_FRAME = {0};
+    private static final byte[] REPLIES_OFF_FRAME = {1};
 
     /// After this many redundant replies in a row, a client turns the server's replies off.
     private static final int MAX_REDUNDANT_REPLIES = 100;
 
     /// Handles a connection's events, on the event loop.
-    public interface Owner {
+    public interface EventHandler {
 
         /// Validates the peer's greeting and returns the maximum frame size to accept from it.
         ///
         /// @throws RefusedException to reject the peer
-        int greeted(Connection connection, Greeting greeting) throws RefusedException;
+        int onGreeting(Connection connection, Greeting greeting) throws PeerRejectedException;
 
         /// Handles a received frame.
         ///
-        /// @param client the number of the client session that sent the frame or is to
+        /// @param clientId the number of the client session that sent the frame or is to
         ///     receive it
-        void received(Connection connection, int client, byte[] frame) throws RefusedException;
+        void onFrame(Connection connection, int clientId, byte[] frame)
+                throws PeerRejectedException;
 
         /// Called exactly once when an opened connection closes.
-        void closed(Connection connection, CloseReason reason, String detail);
+        void onClosed(Connection connection, CloseReason reason, String closeDetail);
     }
 
     private final Channel channel;
-    private final Owner owner;
+    private final EventHandler eventHandler;
     private final FrameReader reader = new FrameReader(Greeting.MAX_BYTES);
-    private final SendQueue queue;
-    private @Nullable Greeting peer;
+    private final SendQueue sendQueue;
+    private @Nullable Greeting peerGreeting;
     private boolean isAccepted;
     private @Nullable CloseReason closeReason;
-    private String detail = "";
+    private String closeDetail = "";
     private boolean receivedSinceTick;
     private boolean sentSinceTick;
     private boolean needsFlush;
-    private int ticks;
-    private int silentTicks;
+    private int tickCount;
+    private int ticksSinceReceive;
 
     /// Consecutive redundant replies since the last request or useful reply.
-    private int redundantReplies;
+    private int redundantReplyCount;
 
     private boolean repliesDisabled;
 
-    /// @param queueLimit the capacity of the send queue, in bytes
-    public Connection(Channel channel, Owner owner, int queueLimit) {
+    /// @param queueLimitBytes the capacity of the send queue, in bytes
+    public Connection(Channel channel, EventHandler eventHandler, int queueLimitBytes) {
         this.channel = channel;
-        this.owner = owner;
-        queue = new SendQueue(channel, queueLimit);
+        this.eventHandler = eventHandler;
+        sendQueue = new SendQueue(channel, queueLimitBytes);
     }
 
     public Channel channel() {
@@ -81,8 +82,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /// Returns the peer's greeting, or null until it arrives.
-    public @Nullable Greeting peer() {
-        return peer;
+    public @Nullable Greeting peerGreeting() {
+        return peerGreeting;
     }
 
     public boolean isAccepted() {
@@ -90,7 +91,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /// Returns whether a frame was queued since the last flush.
-    public boolean isUnflushed() {
+    public boolean needsFlush() {
         return needsFlush;
     }
 
@@ -102,59 +103,59 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Records whether a reply was needed, and turns the server's replies off or on
     /// accordingly.
-    public void recordReply(boolean wasUseful) {
-        if (!wasUseful) {
-            redundantReplies++;
+    public void recordReply(boolean wasReplyUseful) {
+        if (!wasReplyUseful) {
+            redundantReplyCount++;
         }
-        if (wasUseful
-                ? redundantReplies >= MAX_REDUNDANT_REPLIES
-                : redundantReplies == MAX_REDUNDANT_REPLIES) {
-            send(HEARTBEAT, wasUseful ? REPLIES_ON : REPLIES_OFF);
+        if (wasReplyUseful
+                ? redundantReplyCount >= MAX_REDUNDANT_REPLIES
+                : redundantReplyCount == MAX_REDUNDANT_REPLIES) {
+            send(HEARTBEAT_CLIENT_ID, wasReplyUseful ? REPLIES_ON_FRAME : REPLIES_OFF_FRAME);
             flush();
         }
-        if (wasUseful) {
-            redundantReplies = 0;
+        if (wasReplyUseful) {
+            redundantReplyCount = 0;
         }
     }
 
     /// Queues a frame for the next flush. Returns false if it was dropped.
-    public boolean send(int client, byte[] frame) {
-        if (client != HEARTBEAT) {
-            redundantReplies = 0;
+    public boolean send(int clientId, byte[] frame) {
+        if (clientId != HEARTBEAT_CLIENT_ID) {
+            redundantReplyCount = 0;
         }
         sentSinceTick = true;
         needsFlush = true;
-        return closeReason == null && queue.add(client, frame);
+        return closeReason == null && sendQueue.add(clientId, frame);
     }
 
     public void flush() {
         needsFlush = false;
         if (closeReason == null) {
-            queue.flush();
+            sendQueue.flush();
         }
     }
 
     /// Enforces the timeouts, and sends a heartbeat if the connection is idle.
     void tick() {
-        ticks++;
-        silentTicks = receivedSinceTick ? 0 : silentTicks + 1;
+        tickCount++;
+        ticksSinceReceive = receivedSinceTick ? 0 : ticksSinceReceive + 1;
         receivedSinceTick = false;
-        if (!isAccepted && ticks > GREETING_TIMEOUT_TICKS) {
+        if (!isAccepted && tickCount > GREETING_TIMEOUT_TICKS) {
             close(CloseReason.NO_HELLO, "timed out waiting for the peer's greeting");
-        } else if (silentTicks > HEARTBEAT_TIMEOUT_TICKS) {
+        } else if (ticksSinceReceive > HEARTBEAT_TIMEOUT_TICKS) {
             close(CloseReason.SILENT, "timed out waiting for the peer's heartbeat");
         } else if (isAccepted && !sentSinceTick) {
-            send(HEARTBEAT, EMPTY);
+            send(HEARTBEAT_CLIENT_ID, EMPTY_FRAME);
             flush();
         }
         sentSinceTick = false;
     }
 
-    public void close(CloseReason reason, String description) {
+    public void close(CloseReason reason, String detail) {
         if (closeReason == null) {
             closeReason = reason;
-            detail = description;
-            queue.clear();
+            closeDetail = detail;
+            sendQueue.clear();
             var _ = channel.close();
         }
     }
@@ -165,36 +166,36 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         receivedSinceTick = true;
         try {
             while (closeReason == null) {
-                var frame = reader.next(in);
+                var frame = reader.readFrame(in);
                 if (frame == null) {
                     return;
                 }
-                handleFrame(reader.client(), frame);
+                handleFrame(reader.clientId(), frame);
             }
-        } catch (RefusedException e) {
-            refuse(e);
+        } catch (PeerRejectedException e) {
+            rejectPeer(e);
         } finally {
             in.release();
         }
     }
 
-    private void handleFrame(int client, byte[] frame) throws RefusedException {
-        if (peer == null) {
+    private void handleFrame(int clientId, byte[] frame) throws PeerRejectedException {
+        if (peerGreeting == null) {
             var greeting = Greeting.read(frame);
-            peer = greeting;
-            reader.limit(owner.greeted(this, greeting));
+            peerGreeting = greeting;
+            reader.setMaxFrameBytes(eventHandler.onGreeting(this, greeting));
             isAccepted = true;
-        } else if (client != HEARTBEAT) {
+        } else if (clientId != HEARTBEAT_CLIENT_ID) {
             repliesDisabled = false;
-            owner.received(this, client, frame);
+            eventHandler.onFrame(this, clientId, frame);
         } else if (frame.length > 0) {
-            repliesDisabled = Arrays.equals(frame, REPLIES_OFF);
+            repliesDisabled = Arrays.equals(frame, REPLIES_OFF_FRAME);
         }
     }
 
-    private void refuse(RefusedException e) {
+    private void rejectPeer(PeerRejectedException e) {
         if (!isAccepted && e.reason() != CloseReason.REFUSED_BY_PEER) {
-            send(0, Greeting.refusal(String.valueOf(e.getMessage())));
+            send(0, Greeting.encodeRejection(String.valueOf(e.getMessage())));
             flush();
         }
         close(e.reason(), String.valueOf(e.getMessage()));
@@ -210,23 +211,26 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         close(CloseReason.BY_PEER, "closed by the peer");
-        queue.clear();
-        owner.closed(this, closeReason == null ? CloseReason.BY_PEER : closeReason, detail);
+        sendQueue.clear();
+        eventHandler.onClosed(
+                this, closeReason == null ? CloseReason.BY_PEER : closeReason, closeDetail);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        var text = String.valueOf(cause.getMessage());
+        var errorMessage = String.valueOf(cause.getMessage());
         if (hasCause(cause, SSLException.class)) {
-            close(CloseReason.CERTIFICATE, text);
+            close(CloseReason.CERTIFICATE, errorMessage);
         } else {
-            close(cause instanceof IOException ? CloseReason.BROKEN : CloseReason.BAD_FRAME, text);
+            close(
+                    cause instanceof IOException ? CloseReason.BROKEN : CloseReason.BAD_FRAME,
+                    errorMessage);
         }
     }
 
-    private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
-        for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (type.isInstance(cause)) {
+    private static boolean hasCause(Throwable throwable, Class<? extends Throwable> causeType) {
+        for (@Nullable Throwable cause = throwable; cause != null; cause = cause.getCause()) {
+            if (causeType.isInstance(cause)) {
                 return true;
             }
         }

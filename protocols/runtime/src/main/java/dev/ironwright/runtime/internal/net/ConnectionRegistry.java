@@ -14,61 +14,66 @@ import java.util.TreeMap;
 public final class ConnectionRegistry {
 
     /// The role name of all clients.
-    public static final String CLIENT = "client";
+    public static final String CLIENT_ROLE = "client";
 
-    private final HostName self;
-    private final List<HostName> names;
-    private final Map<HostName, Connection> servers = new HashMap<>();
-    private final TreeMap<Integer, Connection> clients = new TreeMap<>();
+    private final HostName localServer;
+    private final List<HostName> serverNames;
+    private final Map<HostName, Connection> serverConnections = new HashMap<>();
+    private final TreeMap<Integer, Connection> clientConnections = new TreeMap<>();
 
-    /// @param names all servers
-    public ConnectionRegistry(HostName self, List<HostName> names) {
-        this.self = self;
-        this.names = names;
+    /// @param serverNames all servers
+    public ConnectionRegistry(HostName localServer, List<HostName> serverNames) {
+        this.localServer = localServer;
+        this.serverNames = serverNames;
     }
 
     /// Registers a connection under the name in its greeting.
     ///
     /// @throws RefusedException if the name is unknown, uncertified or in use
-    public void register(Connection connection, Greeting greeting) throws RefusedException {
-        var host = greeting.host();
-        if (host.role().equals(CLIENT)) {
+    public void register(Connection connection, Greeting greeting) throws PeerRejectedException {
+        var host = greeting.sender();
+        if (host.role().equals(CLIENT_ROLE)) {
             registerClient(connection, greeting);
             return;
         }
-        if (!names.contains(host) || host.equals(self) || greeting.names() != 1) {
-            throw new RefusedException(
+        if (!serverNames.contains(host)
+                || host.equals(localServer)
+                || greeting.sessionCount() != 1) {
+            throw new PeerRejectedException(
                     CloseReason.WRONG_NAME,
                     "%s has no peer named %s; check the configuration and --host"
-                            .formatted(self, host));
+                            .formatted(localServer, host));
         }
-        Tls.checkName(connection.channel(), host);
-        var existingConnection = servers.get(host);
+        Tls.checkCertificateName(connection.channel(), host);
+        var existingConnection = serverConnections.get(host);
         if (existingConnection != null) {
-            replace(existingConnection, greeting);
+            closeSupersededConnection(existingConnection, greeting);
         }
-        servers.put(host, connection);
+        serverConnections.put(host, connection);
     }
 
-    private void registerClient(Connection connection, Greeting greeting) throws RefusedException {
-        int firstIndex = greeting.host().index();
-        var existingConnection = clients.floorEntry(firstIndex + greeting.names() - 1);
+    private void registerClient(Connection connection, Greeting greeting)
+            throws PeerRejectedException {
+        int firstClientId = greeting.sender().index();
+        var existingConnection =
+                clientConnections.floorEntry(firstClientId + greeting.sessionCount() - 1);
         if (existingConnection != null
-                && owns(
+                && ownsClientId(
                         existingConnection.getValue(),
-                        Math.max(firstIndex, existingConnection.getKey()))) {
-            replace(existingConnection.getValue(), greeting);
+                        Math.max(firstClientId, existingConnection.getKey()))) {
+            closeSupersededConnection(existingConnection.getValue(), greeting);
         }
-        clients.put(firstIndex, connection);
+        clientConnections.put(firstClientId, connection);
     }
 
-    private void replace(Connection existingConnection, Greeting greeting) throws RefusedException {
-        var existingGreeting = existingConnection.peer();
-        if (existingGreeting != null && existingGreeting.process() != greeting.process()) {
-            throw new RefusedException(
+    private void closeSupersededConnection(Connection existingConnection, Greeting greeting)
+            throws PeerRejectedException {
+        var existingGreeting = existingConnection.peerGreeting();
+        if (existingGreeting != null && existingGreeting.processId() != greeting.processId()) {
+            throw new PeerRejectedException(
                     CloseReason.WRONG_NAME,
                     "another process is connected to %s as %s; stop one of them"
-                            .formatted(self, existingGreeting.host()));
+                            .formatted(localServer, existingGreeting.sender()));
         }
         unregister(existingConnection);
         existingConnection.close(CloseReason.HERE, "replaced by a newer connection");
@@ -76,40 +81,42 @@ public final class ConnectionRegistry {
 
     /// Unregisters a closed connection, unless a newer one has replaced it.
     public void unregister(Connection connection) {
-        var peer = connection.peer();
-        if (peer != null) {
-            servers.remove(peer.host(), connection);
-            clients.remove(peer.host().index(), connection);
+        var peerGreeting = connection.peerGreeting();
+        if (peerGreeting != null) {
+            serverConnections.remove(peerGreeting.sender(), connection);
+            clientConnections.remove(peerGreeting.sender().index(), connection);
         }
     }
 
     /// Returns the connection to a host, or null if there is none.
-    public @Nullable Connection find(HostName host) {
-        if (!host.role().equals(CLIENT)) {
-            return servers.get(host);
+    public @Nullable Connection findConnection(HostName host) {
+        if (!host.role().equals(CLIENT_ROLE)) {
+            return serverConnections.get(host);
         }
-        var floorEntry = clients.floorEntry(host.index());
-        return floorEntry != null && owns(floorEntry.getValue(), host.index())
-                ? floorEntry.getValue()
+        var nearestClientEntry = clientConnections.floorEntry(host.index());
+        return nearestClientEntry != null
+                        && ownsClientId(nearestClientEntry.getValue(), host.index())
+                ? nearestClientEntry.getValue()
                 : null;
     }
 
-    private static boolean owns(Connection connection, int client) {
-        var peer = connection.peer();
-        return peer != null && owns(peer, client);
+    private static boolean ownsClientId(Connection connection, int clientId) {
+        var peerGreeting = connection.peerGreeting();
+        return peerGreeting != null && ownsClientId(peerGreeting, clientId);
     }
 
     /// Returns whether the client has reserved the session with this number.
-    public static boolean owns(Greeting client, int number) {
-        int firstIndex = client.host().index();
-        return number >= firstIndex && number - firstIndex < client.names();
+    public static boolean ownsClientId(Greeting clientGreeting, int clientId) {
+        int firstClientId = clientGreeting.sender().index();
+        return clientId >= firstClientId
+                && clientId - firstClientId < clientGreeting.sessionCount();
     }
 
     public boolean isConnected(HostName server) {
-        return servers.containsKey(server);
+        return serverConnections.containsKey(server);
     }
 
-    public int clients() {
-        return clients.size();
+    public int clientConnectionCount() {
+        return clientConnections.size();
     }
 }

@@ -17,10 +17,10 @@ public final class Dialer {
     private final Endpoint endpoint;
     private final InetSocketAddress address;
     private final Endpoint.HandlerFactory handlerFactory;
-    private final byte[] greeting;
+    private final byte[] greetingBytes;
     private final Consumer<String> onFailure;
     private int backoffMillis = INITIAL_BACKOFF_MILLIS;
-    private boolean stopped;
+    private boolean isStopped;
 
     /// @param address the server's address; a host name is resolved again for each attempt
     /// @param greeting the greeting to send on each new connection
@@ -34,48 +34,48 @@ public final class Dialer {
         this.endpoint = endpoint;
         this.address = address;
         this.handlerFactory = handlerFactory;
-        this.greeting = greeting.bytes();
+        this.greetingBytes = greeting.encode();
         this.onFailure = onFailure;
     }
 
     /// Starts a connection attempt. Call it on the event loop, or before the loop is in use.
     public void dial() {
-        var name = address.getHostString();
-        if (NetUtil.createByteArrayFromIpAddressString(name) != null) {
-            connect(new InetSocketAddress(name, address.getPort()));
+        var hostName = address.getHostString();
+        if (NetUtil.createByteArrayFromIpAddressString(hostName) != null) {
+            connect(new InetSocketAddress(hostName, address.getPort()));
             return;
         }
         // A DNS lookup can take seconds and must not block the event loop.
         Thread.startVirtualThread(() -> {
-            var resolvedAddress = new InetSocketAddress(name, address.getPort());
+            var resolvedAddress = new InetSocketAddress(hostName, address.getPort());
             endpoint.loop().execute(() -> connect(resolvedAddress));
         });
     }
 
     /// Makes no further attempts.
     public void stop() {
-        stopped = true;
+        isStopped = true;
     }
 
     private void connect(InetSocketAddress resolvedAddress) {
-        if (stopped) {
+        if (isStopped) {
             return;
         }
         if (resolvedAddress.isUnresolved()) {
-            failed("cannot resolve the host name " + resolvedAddress.getHostString());
+            onConnectFailed("cannot resolve the host name " + resolvedAddress.getHostString());
             return;
         }
         endpoint.dial(resolvedAddress, handlerFactory)
-                .addListener((ChannelFuture future) -> connected(future));
+                .addListener((ChannelFuture future) -> onConnectCompleted(future));
     }
 
-    private void connected(ChannelFuture future) {
+    private void onConnectCompleted(ChannelFuture future) {
         if (!future.isSuccess()) {
-            failed(Endpoint.reason(future.cause()));
+            onConnectFailed(Endpoint.failureMessage(future.cause()));
             return;
         }
         var connection = future.channel().pipeline().get(Connection.class);
-        connection.send(0, greeting);
+        connection.send(0, greetingBytes);
         connection.flush();
         future.channel()
                 .closeFuture()
@@ -87,8 +87,8 @@ public final class Dialer {
                 });
     }
 
-    private void failed(String reason) {
-        endpoint.count(CloseReason.BROKEN);
+    private void onConnectFailed(String reason) {
+        endpoint.countClose(CloseReason.BROKEN);
         onFailure.accept(reason);
         scheduleRetry();
     }
@@ -97,8 +97,9 @@ public final class Dialer {
         if (endpoint.loop().isShuttingDown()) {
             return;
         }
-        int millis = backoffMillis / 2 + ThreadLocalRandom.current().nextInt(backoffMillis / 2 + 1);
+        int delayMillis =
+                backoffMillis / 2 + ThreadLocalRandom.current().nextInt(backoffMillis / 2 + 1);
         backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
-        var _ = endpoint.loop().schedule(this::dial, millis, TimeUnit.MILLISECONDS);
+        var _ = endpoint.loop().schedule(this::dial, delayMillis, TimeUnit.MILLISECONDS);
     }
 }

@@ -43,8 +43,8 @@ import java.util.function.Function;
 /// A Netty event loop and its connections, used by both `TcpTransport` and `Client`.
 public final class Endpoint implements AutoCloseable {
 
-    private static final int CONNECT_MILLIS = 2_000;
-    private static final int DATAGRAM_BUFFER = 1 << 22;
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+    private static final int DATAGRAM_BUFFER_BYTES = 1 << 22;
     private static final WriteBufferWaterMark WRITE_WATER_MARK =
             new WriteBufferWaterMark(1 << 18, 1 << 20);
 
@@ -52,9 +52,9 @@ public final class Endpoint implements AutoCloseable {
     private final EventLoop loop;
     private final boolean ownsThread;
     private final Optional<Tls> tls;
-    private final List<Channel> listeners = new ArrayList<>();
+    private final List<Channel> listeningChannels = new ArrayList<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable EventLoopGroup io;
+    private volatile @Nullable EventLoopGroup offloadGroup;
     private final Map<CloseReason, Long> closeCounts = new EnumMap<>(CloseReason.class);
 
     /// Creates the handler for a new channel.
@@ -62,7 +62,7 @@ public final class Endpoint implements AutoCloseable {
 
     public Endpoint(String threadName, Optional<Tls> tls) {
         this.tls = tls;
-        group = newThread(threadName);
+        group = newSingleThreadGroup(threadName);
         loop = group.next();
         ownsThread = true;
         scheduleTicks();
@@ -78,29 +78,31 @@ public final class Endpoint implements AutoCloseable {
         scheduleTicks();
     }
 
-    private static EventLoopGroup newThread(String name) {
-        var factory = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), factory);
+    private static EventLoopGroup newSingleThreadGroup(String threadName) {
+        var ioHandlerFactory =
+                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory(threadName, true), ioHandlerFactory);
     }
 
     /// Moves a connection's socket operations to a second thread, which starts on first use.
-    public void offload(Connection connection) {
-        if (io == null) {
-            var ioGroup = newThread("client-io");
+    public void offloadSocketIo(Connection connection) {
+        if (offloadGroup == null) {
+            var ioGroup = newSingleThreadGroup("client-io");
             loop.terminationFuture()
                     .addListener(_ -> {
                         var _ = shutDown(ioGroup);
                     });
-            io = ioGroup;
+            offloadGroup = ioGroup;
         }
-        OffloadedSocket.move(connection, io.next());
+        OffloadedSocket.moveToIoThread(connection, offloadGroup.next());
     }
 
-    private static Future<?> shutDown(EventLoopGroup threads) {
-        return threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    private static Future<?> shutDown(EventLoopGroup eventLoopGroup) {
+        return eventLoopGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    public Endpoint newSibling() {
+    public Endpoint newEndpointOnSameThread() {
         return new Endpoint(this);
     }
 
@@ -135,9 +137,9 @@ public final class Endpoint implements AutoCloseable {
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARK)
-                        .childHandler(handler(handlerFactory, Tls::accept))
+                        .childHandler(channelInitializer(handlerFactory, Tls::newServerHandler))
                         .bind(address);
-        listeners.add(bindFuture.channel());
+        listeningChannels.add(bindFuture.channel());
         return (InetSocketAddress) awaitBind(address, "listen", bindFuture).localAddress();
     }
 
@@ -152,7 +154,7 @@ public final class Endpoint implements AutoCloseable {
                                 Epoll.isAvailable()
                                         ? EpollDatagramChannel.class
                                         : NioDatagramChannel.class)
-                        .option(ChannelOption.SO_RCVBUF, DATAGRAM_BUFFER)
+                        .option(ChannelOption.SO_RCVBUF, DATAGRAM_BUFFER_BYTES)
                         .handler(handler)
                         .bind(address);
         return awaitBind(address, "receive datagrams", bindFuture);
@@ -168,14 +170,14 @@ public final class Endpoint implements AutoCloseable {
                                     operation,
                                     address.getHostString(),
                                     address.getPort(),
-                                    reason(bindFuture.cause())),
+                                    failureMessage(bindFuture.cause())),
                     bindFuture.cause());
         }
         return bindFuture.channel();
     }
 
     /// Returns the operating system's error message, without the prefix that epoll adds.
-    static String reason(Throwable failure) {
+    static String failureMessage(Throwable failure) {
         return String.valueOf(failure.getMessage())
                 .replaceFirst("^.* failed with error\\(-?\\d+\\): ", "");
     }
@@ -186,9 +188,9 @@ public final class Endpoint implements AutoCloseable {
                 .group(group)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARK)
-                .handler(handler(handlerFactory, Tls::dial))
+                .handler(channelInitializer(handlerFactory, Tls::newClientHandler))
                 .connect(address);
     }
 
@@ -196,12 +198,13 @@ public final class Endpoint implements AutoCloseable {
         SslHandler create(Tls tls, Channel channel);
     }
 
-    private ChannelHandler handler(HandlerFactory handlerFactory, SslHandlerFactory sslFactory) {
+    private ChannelHandler channelInitializer(
+            HandlerFactory handlerFactory, SslHandlerFactory sslFactory) {
         return new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
-                tls.ifPresent(settings ->
-                        channel.pipeline().addLast(sslFactory.create(settings, channel)));
+                tls.ifPresent(tlsSettings ->
+                        channel.pipeline().addLast(sslFactory.create(tlsSettings, channel)));
                 var handler = handlerFactory.apply(channel);
                 channel.pipeline().addLast(handler);
                 if (handler instanceof Connection connection) {
@@ -213,18 +216,18 @@ public final class Endpoint implements AutoCloseable {
     }
 
     /// Counts a closed connection or failed attempt under its reason.
-    public void count(CloseReason reason) {
+    public void countClose(CloseReason reason) {
         closeCounts.merge(reason, 1L, Long::sum);
     }
 
     /// Returns the number of closed connections, by reason.
     public Map<String, Long> closeCounts() {
-        var byKey = new LinkedHashMap<String, Long>();
-        closeCounts.forEach((reason, count) -> byKey.put(reason.key(), count));
-        return byKey;
+        var countsByReason = new LinkedHashMap<String, Long>();
+        closeCounts.forEach((reason, count) -> countsByReason.put(reason.jsonKey(), count));
+        return countsByReason;
     }
 
-    public int connections() {
+    public int connectionCount() {
         return connections.size();
     }
 
@@ -233,13 +236,13 @@ public final class Endpoint implements AutoCloseable {
     public void close() {
         if (ownsThread) {
             // Netty logs a stack trace for a connection that is accepted during the shutdown.
-            for (var listener : listeners) {
-                if (listener.isOpen()) {
-                    var _ = listener.close().awaitUninterruptibly();
+            for (var listeningChannel : listeningChannels) {
+                if (listeningChannel.isOpen()) {
+                    var _ = listeningChannel.close().awaitUninterruptibly();
                 }
             }
-            if (io != null) {
-                var _ = shutDown(io).awaitUninterruptibly();
+            if (offloadGroup != null) {
+                var _ = shutDown(offloadGroup).awaitUninterruptibly();
             }
             var _ = shutDown(group).awaitUninterruptibly();
         }

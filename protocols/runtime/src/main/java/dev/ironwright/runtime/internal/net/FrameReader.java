@@ -15,52 +15,58 @@ final class FrameReader {
 
     private static final int INITIAL_BUFFER_BYTES = 1 << 16;
 
-    private int limit;
-    private long header;
+    private int maxFrameBytes;
+    private long headerBits;
     private int headerBytesRead;
     private byte @Nullable [] body;
     private int bodyBytesRead;
 
-    /// @param limit the maximum frame size in bytes
-    FrameReader(int limit) {
-        this.limit = limit;
+    /// @param maxFrameBytes the maximum frame size in bytes
+    FrameReader(int maxFrameBytes) {
+        this.maxFrameBytes = maxFrameBytes;
     }
 
-    void limit(int bytes) {
-        limit = bytes;
+    void setMaxFrameBytes(int maxBytes) {
+        maxFrameBytes = maxBytes;
     }
 
     /// Returns the next frame, or null if it is incomplete and all input has been consumed.
     ///
     /// @throws RefusedException when the frame would be too long
-    byte @Nullable [] next(ByteBuf in) throws RefusedException {
+    byte @Nullable [] readFrame(ByteBuf in) throws PeerRejectedException {
         if (!readHeader(in)) {
             return null;
         }
-        int length = length();
+        int frameLength = frameLength();
         if (body == null) {
-            if (length < 0 || length > limit) {
-                throw new RefusedException(
+            if (frameLength < 0 || frameLength > maxFrameBytes) {
+                throw new PeerRejectedException(
                         CloseReason.BAD_FRAME,
                         "a frame of %s bytes exceeds the limit of %d"
-                                .formatted(Integer.toUnsignedString(length), limit));
+                                .formatted(Integer.toUnsignedString(frameLength), maxFrameBytes));
             }
             bodyBytesRead = 0;
-            body = new byte[Math.min(length, Math.max(in.readableBytes(), INITIAL_BUFFER_BYTES))];
+            body =
+                    new byte
+                            [Math.min(
+                                    frameLength,
+                                    Math.max(in.readableBytes(), INITIAL_BUFFER_BYTES))];
         }
-        int count = Math.min(length - bodyBytesRead, in.readableBytes());
-        if (body.length < bodyBytesRead + count) {
+        int bytesToRead = Math.min(frameLength - bodyBytesRead, in.readableBytes());
+        if (body.length < bodyBytesRead + bytesToRead) {
             body =
                     Arrays.copyOf(
                             body,
                             (int)
                                     Math.min(
-                                            length,
-                                            Math.max(2L * body.length, bodyBytesRead + count)));
+                                            frameLength,
+                                            Math.max(
+                                                    2L * body.length,
+                                                    bodyBytesRead + bytesToRead)));
         }
-        in.readBytes(body, bodyBytesRead, count);
-        bodyBytesRead += count;
-        if (bodyBytesRead < length) {
+        in.readBytes(body, bodyBytesRead, bytesToRead);
+        bodyBytesRead += bytesToRead;
+        if (bodyBytesRead < frameLength) {
             return null;
         }
         var frame = body;
@@ -71,22 +77,22 @@ final class FrameReader {
 
     private boolean readHeader(ByteBuf in) {
         if (headerBytesRead == 0 && in.readableBytes() >= HEADER_BYTES) {
-            header = in.readLong();
+            headerBits = in.readLong();
             headerBytesRead = HEADER_BYTES;
         }
         while (headerBytesRead < HEADER_BYTES && in.isReadable()) {
-            header = header << Byte.SIZE | in.readByte() & 0xff;
+            headerBits = headerBits << Byte.SIZE | in.readByte() & 0xff;
             headerBytesRead++;
         }
         return headerBytesRead == HEADER_BYTES;
     }
 
-    private int length() {
-        return (int) (header >>> Integer.SIZE);
+    private int frameLength() {
+        return (int) (headerBits >>> Integer.SIZE);
     }
 
     /// Returns the client number in the last frame's header.
-    int client() {
-        return (int) header;
+    int clientId() {
+        return (int) headerBits;
     }
 }

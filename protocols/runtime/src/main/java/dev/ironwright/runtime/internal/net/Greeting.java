@@ -9,30 +9,30 @@ import java.util.Map;
 
 /// The first frame on a TCP connection, which identifies the sender and its cluster.
 ///
-/// @param host the sender; for a client, the first of its session names
-/// @param names the number of consecutive session names of a client; 1 for a server
-/// @param process a random ID that distinguishes two processes with the same name
-public record Greeting(Cluster cluster, HostName host, int names, long process) {
+/// @param sender the sender; for a client, the first of its session names
+/// @param sessionCount the number of consecutive session names of a client; 1 for a server
+/// @param processId a random ID that distinguishes two processes with the same name
+public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCount, long processId) {
 
     /// The maximum size of a greeting or refusal, in bytes.
     static final int MAX_BYTES = 1 << 16;
 
     /// The maximum number of session names per client.
-    public static final int MAX_NAMES = 1 << 16;
+    public static final int MAX_SESSIONS = 1 << 16;
 
-    private static final String VERSION = "ironwright 1";
-    private static final String REFUSAL = "refused: ";
-    private static final String PARAMETER = "set.";
+    private static final String VERSION_LINE = "ironwright 1";
+    private static final String REJECTION_PREFIX = "refused: ";
+    private static final String PARAMETER_KEY_PREFIX = "set.";
 
     /// The cluster identity that both ends of a connection must share.
     ///
     /// @param name distinguishes clusters that run the same protocol
-    /// @param servers the names of all servers, in order
-    public record Cluster(
-            String name, String protocol, String servers, Map<String, String> parameters) {
+    /// @param serverNames the names of all servers, in order
+    public record ClusterIdentity(
+            String name, String protocol, String serverNames, Map<String, String> parameters) {
 
-        public static Cluster of(ClusterConfiguration configuration) {
-            return new Cluster(
+        public static ClusterIdentity of(ClusterConfiguration configuration) {
+            return new ClusterIdentity(
                     configuration.name(),
                     configuration.protocol(),
                     configuration.servers().toString(),
@@ -40,85 +40,92 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
         }
     }
 
-    public byte[] bytes() {
-        var text = new StringBuilder(VERSION).append('\n');
-        line(text, "cluster", cluster.name);
-        line(text, "protocol", cluster.protocol);
-        line(text, "servers", cluster.servers);
-        cluster.parameters.forEach((key, value) -> line(text, PARAMETER + key, value));
-        line(text, "role", host.role());
-        line(text, "index", Integer.toString(host.index()));
-        line(text, "names", Integer.toString(names));
-        line(text, "process", Long.toString(process));
+    public byte[] encode() {
+        var text = new StringBuilder(VERSION_LINE).append('\n');
+        appendKeyValue(text, "cluster", cluster.name);
+        appendKeyValue(text, "protocol", cluster.protocol);
+        appendKeyValue(text, "servers", cluster.serverNames);
+        cluster.parameters.forEach(
+                (key, value) -> appendKeyValue(text, PARAMETER_KEY_PREFIX + key, value));
+        appendKeyValue(text, "role", sender.role());
+        appendKeyValue(text, "index", Integer.toString(sender.index()));
+        appendKeyValue(text, "names", Integer.toString(sessionCount));
+        appendKeyValue(text, "process", Long.toString(processId));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void line(StringBuilder text, String key, String value) {
+    private static void appendKeyValue(StringBuilder text, String key, String value) {
         text.append(key).append('=').append(value).append('\n');
     }
 
-    static byte[] refusal(String reason) {
-        return (REFUSAL + reason).getBytes(StandardCharsets.UTF_8);
+    static byte[] encodeRejection(String reason) {
+        return (REJECTION_PREFIX + reason).getBytes(StandardCharsets.UTF_8);
     }
 
     /// Parses the peer's first frame.
     ///
     /// @throws RefusedException if the frame is a refusal or not a valid greeting
-    static Greeting read(byte[] bytes) throws RefusedException {
+    static Greeting read(byte[] bytes) throws PeerRejectedException {
         var text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.startsWith(REFUSAL)) {
-            throw new RefusedException(
-                    CloseReason.REFUSED_BY_PEER, text.substring(REFUSAL.length()));
+        if (text.startsWith(REJECTION_PREFIX)) {
+            throw new PeerRejectedException(
+                    CloseReason.REFUSED_BY_PEER, text.substring(REJECTION_PREFIX.length()));
         }
         var lines = text.lines().toList();
-        if (lines.isEmpty() || !lines.getFirst().equals(VERSION)) {
-            throw new RefusedException(
+        if (lines.isEmpty() || !lines.getFirst().equals(VERSION_LINE)) {
+            throw new PeerRejectedException(
                     CloseReason.NO_HELLO,
-                    "the peer sent an unrecognized greeting; expected " + VERSION);
+                    "the peer sent an unrecognized greeting; expected " + VERSION_LINE);
         }
-        var values = new LinkedHashMap<String, String>();
+        var valuesByKey = new LinkedHashMap<String, String>();
         var parameters = new LinkedHashMap<String, String>();
         for (var line : lines.subList(1, lines.size())) {
-            int equals = line.indexOf('=');
-            if (equals < 0) {
-                throw new RefusedException(
+            int equalsIndex = line.indexOf('=');
+            if (equalsIndex < 0) {
+                throw new PeerRejectedException(
                         CloseReason.NO_HELLO, "the peer's greeting has a line without a value");
             }
-            var key = line.substring(0, equals);
-            var target = key.startsWith(PARAMETER) ? parameters : values;
-            target.put(
-                    key.startsWith(PARAMETER) ? key.substring(PARAMETER.length()) : key,
-                    line.substring(equals + 1));
+            var key = line.substring(0, equalsIndex);
+            var targetMap = key.startsWith(PARAMETER_KEY_PREFIX) ? parameters : valuesByKey;
+            targetMap.put(
+                    key.startsWith(PARAMETER_KEY_PREFIX)
+                            ? key.substring(PARAMETER_KEY_PREFIX.length())
+                            : key,
+                    line.substring(equalsIndex + 1));
         }
-        return read(values, parameters);
+        return fromValues(valuesByKey, parameters);
     }
 
-    private static Greeting read(Map<String, String> values, Map<String, String> parameters)
-            throws RefusedException {
+    private static Greeting fromValues(
+            Map<String, String> valuesByKey, Map<String, String> parameters)
+            throws PeerRejectedException {
         try {
             var cluster =
-                    new Cluster(
-                            values.getOrDefault("cluster", ""),
-                            values.getOrDefault("protocol", ""),
-                            values.getOrDefault("servers", ""),
+                    new ClusterIdentity(
+                            valuesByKey.getOrDefault("cluster", ""),
+                            valuesByKey.getOrDefault("protocol", ""),
+                            valuesByKey.getOrDefault("servers", ""),
                             parameters);
-            var host =
+            var sender =
                     new HostName(
-                            values.getOrDefault("role", ""),
-                            Integer.parseInt(values.getOrDefault("index", "")));
-            int names = Integer.parseInt(values.getOrDefault("names", ""));
-            if (host.index() < 0
-                    || names < 1
-                    || names > MAX_NAMES
-                    || host.index() > Integer.MAX_VALUE - names) {
-                throw new RefusedException(
+                            valuesByKey.getOrDefault("role", ""),
+                            Integer.parseInt(valuesByKey.getOrDefault("index", "")));
+            int sessionCount = Integer.parseInt(valuesByKey.getOrDefault("names", ""));
+            if (sender.index() < 0
+                    || sessionCount < 1
+                    || sessionCount > MAX_SESSIONS
+                    || sender.index() > Integer.MAX_VALUE - sessionCount) {
+                throw new PeerRejectedException(
                         CloseReason.NO_HELLO,
                         "the peer's greeting has an invalid host index or session count");
             }
             return new Greeting(
-                    cluster, host, names, Long.parseLong(values.getOrDefault("process", "")));
+                    cluster,
+                    sender,
+                    sessionCount,
+                    Long.parseLong(valuesByKey.getOrDefault("process", "")));
         } catch (NumberFormatException e) {
-            throw new RefusedException(
+            throw new PeerRejectedException(
                     CloseReason.NO_HELLO, "the peer's greeting has an invalid number", e);
         }
     }
@@ -126,32 +133,32 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
     /// Verifies that the other side is of the same cluster.
     ///
     /// @throws RefusedException if a setting differs
-    public void checkSameCluster(Greeting other) throws RefusedException {
-        requireSameSetting("protocol", cluster.protocol, other.cluster.protocol);
-        requireSameSetting("cluster", cluster.name, other.cluster.name);
-        requireSameSetting("servers", cluster.servers, other.cluster.servers);
+    public void checkSameCluster(Greeting peerGreeting) throws PeerRejectedException {
+        requireSameSetting("protocol", cluster.protocol, peerGreeting.cluster.protocol);
+        requireSameSetting("cluster", cluster.name, peerGreeting.cluster.name);
+        requireSameSetting("servers", cluster.serverNames, peerGreeting.cluster.serverNames);
         // Servers compare parameters in their Handshake, where tuning parameters are exempt.
     }
 
     /// Verifies that this greeting comes from the server that was dialed.
-    public void checkSender(HostName expected) throws RefusedException {
-        if (!host.equals(expected)) {
-            throw new RefusedException(
+    public void checkSender(HostName expectedSender) throws PeerRejectedException {
+        if (!sender.equals(expectedSender)) {
+            throw new PeerRejectedException(
                     CloseReason.WRONG_NAME,
                     ("expected %s at this address, but found %s; check the host"
                                     + " entries in the configuration")
-                            .formatted(expected, host));
+                            .formatted(expectedSender, sender));
         }
     }
 
-    private void requireSameSetting(String setting, String ownValue, String peerValue)
-            throws RefusedException {
+    private void requireSameSetting(String settingName, String ownValue, String peerValue)
+            throws PeerRejectedException {
         if (!ownValue.equals(peerValue)) {
-            throw new RefusedException(
+            throw new PeerRejectedException(
                     CloseReason.OTHER_CLUSTER,
                     ("the %s setting differs: %s has %s, but its peer has %s; use the"
                                     + " same configuration on both")
-                            .formatted(setting, host, ownValue, peerValue));
+                            .formatted(settingName, sender, ownValue, peerValue));
         }
     }
 }

@@ -13,19 +13,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class OffloadedSocket extends ChannelInboundHandlerAdapter {
 
     /// Reading pauses while the host's thread is this many buffers behind.
-    private static final int MAX_BACKLOG = 16;
+    private static final int MAX_PENDING_BUFFERS = 16;
 
     private final Connection connection;
-    private final EventLoop host;
-    private final AtomicInteger backlog = new AtomicInteger();
+    private final EventLoop hostLoop;
+    private final AtomicInteger pendingBufferCount = new AtomicInteger();
 
-    private OffloadedSocket(Connection connection, EventLoop host) {
+    private OffloadedSocket(Connection connection, EventLoop hostLoop) {
         this.connection = connection;
-        this.host = host;
+        this.hostLoop = hostLoop;
     }
 
     /// Moves a connection's socket from the current thread to another.
-    static void move(Connection connection, EventLoop io) {
+    static void moveToIoThread(Connection connection, EventLoop ioLoop) {
         var channel = connection.channel();
         var handler = new OffloadedSocket(connection, channel.eventLoop());
         // The listener runs in the task that deregisters, so no write finds the channel between
@@ -34,7 +34,8 @@ final class OffloadedSocket extends ChannelInboundHandlerAdapter {
                 .addListener(_ -> {
                     if (channel.isActive()) {
                         channel.pipeline().replace(connection, "offloaded", handler);
-                        io.register(channel).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+                        ioLoop.register(channel)
+                                .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
                     }
                 });
     }
@@ -42,16 +43,16 @@ final class OffloadedSocket extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         var bytes = (ByteBuf) message;
-        if (backlog.incrementAndGet() >= MAX_BACKLOG) {
+        if (pendingBufferCount.incrementAndGet() >= MAX_PENDING_BUFFERS) {
             context.channel().config().setAutoRead(false);
         }
-        host.execute(() -> {
+        hostLoop.execute(() -> {
             try {
                 connection.channelRead(context, bytes);
             } catch (RuntimeException e) {
                 connection.exceptionCaught(context, e);
             }
-            if (backlog.getAndDecrement() == MAX_BACKLOG) {
+            if (pendingBufferCount.getAndDecrement() == MAX_PENDING_BUFFERS) {
                 context.executor().execute(() -> context.channel().config().setAutoRead(true));
             }
         });
@@ -59,16 +60,16 @@ final class OffloadedSocket extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        host.execute(() -> connection.channelWritabilityChanged(context));
+        hostLoop.execute(() -> connection.channelWritabilityChanged(context));
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        host.execute(() -> connection.channelInactive(context));
+        hostLoop.execute(() -> connection.channelInactive(context));
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        host.execute(() -> connection.exceptionCaught(context, cause));
+        hostLoop.execute(() -> connection.exceptionCaught(context, cause));
     }
 }

@@ -13,36 +13,36 @@ import java.util.Queue;
 final class SendQueue {
 
     /// The maximum number of bytes that are copied at once.
-    private static final int COPY_BYTES = 1 << 16;
+    private static final int MAX_COPY_BYTES = 1 << 16;
 
     private static final int INITIAL_BUFFER_BYTES = 1 << 12;
 
     private final Channel channel;
-    private final int limit;
+    private final int limitBytes;
     private final Queue<QueuedFrame> waitingFrames = new ArrayDeque<>();
     private long waitingBytes;
-    private int copiedBytes;
+    private int copiedBytesOfFrame;
     private @Nullable ByteBuf buffer;
 
     private record QueuedFrame(
-            int client, @SuppressWarnings("ArrayRecordComponent") byte[] frame) {}
+            int clientId, @SuppressWarnings("ArrayRecordComponent") byte[] frame) {}
 
-    /// @param limit the queued bytes above which further frames are dropped
-    SendQueue(Channel channel, int limit) {
+    /// @param limitBytes the queued bytes above which further frames are dropped
+    SendQueue(Channel channel, int limitBytes) {
         this.channel = channel;
-        this.limit = limit;
+        this.limitBytes = limitBytes;
     }
 
     /// Adds a frame. Returns false if the queue is full.
-    boolean add(int client, byte[] frame) {
-        if (waitingBytes > limit) {
+    boolean add(int clientId, byte[] frame) {
+        if (waitingBytes > limitBytes) {
             return false;
         }
-        if (waitingFrames.isEmpty() && frame.length < COPY_BYTES && channel.isWritable()) {
-            writeHeader(client, frame.length).writeBytes(frame);
+        if (waitingFrames.isEmpty() && frame.length < MAX_COPY_BYTES && channel.isWritable()) {
+            writeHeader(clientId, frame.length).writeBytes(frame);
             return true;
         }
-        waitingFrames.add(new QueuedFrame(client, frame));
+        waitingFrames.add(new QueuedFrame(clientId, frame));
         waitingBytes += frame.length;
         return true;
     }
@@ -50,33 +50,35 @@ final class SendQueue {
     /// Writes queued frames for as long as the channel is writable.
     void flush() {
         while (!waitingFrames.isEmpty() && channel.isWritable()) {
-            copyNextPiece();
+            copyNextChunk();
         }
         writeBuffer();
         channel.flush();
     }
 
-    private void copyNextPiece() {
+    private void copyNextChunk() {
         var firstFrame = waitingFrames.element();
         var frame = firstFrame.frame;
-        var target =
-                copiedBytes == 0 ? writeHeader(firstFrame.client, frame.length) : currentBuffer();
-        int count = Math.min(COPY_BYTES, frame.length - copiedBytes);
-        target.writeBytes(frame, copiedBytes, count);
-        copiedBytes += count;
-        waitingBytes -= count;
-        if (copiedBytes == frame.length) {
+        var targetBuffer =
+                copiedBytesOfFrame == 0
+                        ? writeHeader(firstFrame.clientId, frame.length)
+                        : currentBuffer();
+        int bytesToCopy = Math.min(MAX_COPY_BYTES, frame.length - copiedBytesOfFrame);
+        targetBuffer.writeBytes(frame, copiedBytesOfFrame, bytesToCopy);
+        copiedBytesOfFrame += bytesToCopy;
+        waitingBytes -= bytesToCopy;
+        if (copiedBytesOfFrame == frame.length) {
             waitingFrames.remove();
-            copiedBytes = 0;
+            copiedBytesOfFrame = 0;
         }
     }
 
-    private ByteBuf writeHeader(int client, int length) {
-        return currentBuffer().writeInt(length).writeInt(client);
+    private ByteBuf writeHeader(int clientId, int frameLength) {
+        return currentBuffer().writeInt(frameLength).writeInt(clientId);
     }
 
     private ByteBuf currentBuffer() {
-        if (buffer != null && buffer.readableBytes() >= COPY_BYTES) {
+        if (buffer != null && buffer.readableBytes() >= MAX_COPY_BYTES) {
             writeBuffer();
         }
         if (buffer == null) {

@@ -31,10 +31,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /// certificate must also have its name, such as `replica0`, as the common name or a DNS name.
 public final class Tls {
 
-    private static final String VERSION = "TLSv1.3";
+    private static final String TLS_VERSION = "TLSv1.3";
 
     /// The number that X.509 gives DNS names among the alternative names.
-    private static final int DNS_NAME = 2;
+    private static final int DNS_NAME_TYPE = 2;
 
     private final SslContext serverContext;
     private final SslContext clientContext;
@@ -53,92 +53,99 @@ public final class Tls {
                 : Optional.empty();
     }
 
-    private static Tls of(Certificates files) throws IOException {
-        var certificate = requireReadable(files.certificate(), "tls.certificate");
-        var key = requireReadable(files.key(), "tls.key");
-        var authorities = requireReadable(files.authorities(), "tls.authorities");
+    private static Tls of(Certificates certificateFiles) throws IOException {
+        var certificateFile = requireReadable(certificateFiles.certificate(), "tls.certificate");
+        var privateKeyFile = requireReadable(certificateFiles.key(), "tls.key");
+        var authoritiesFile = requireReadable(certificateFiles.authorities(), "tls.authorities");
         try {
             var serverContext =
-                    SslContextBuilder.forServer(certificate, key)
+                    SslContextBuilder.forServer(certificateFile, privateKeyFile)
                             .clientAuth(ClientAuth.REQUIRE)
-                            .trustManager(authorities)
+                            .trustManager(authoritiesFile)
                             .sslProvider(SslProvider.JDK)
-                            .protocols(VERSION)
+                            .protocols(TLS_VERSION)
                             .build();
             var clientContext =
                     SslContextBuilder.forClient()
-                            .keyManager(certificate, key)
-                            .trustManager(authorities)
+                            .keyManager(certificateFile, privateKeyFile)
+                            .trustManager(authoritiesFile)
                             .sslProvider(SslProvider.JDK)
-                            .protocols(VERSION)
+                            .protocols(TLS_VERSION)
                             .endpointIdentificationAlgorithm(null)
                             .build();
             return new Tls(serverContext, clientContext);
         } catch (SSLException | IllegalArgumentException e) {
             throw new IOException(
                     "cannot load the TLS certificate %s, key %s and authorities %s: %s"
-                            .formatted(certificate, key, authorities, e.getMessage()),
+                            .formatted(
+                                    certificateFile,
+                                    privateKeyFile,
+                                    authoritiesFile,
+                                    e.getMessage()),
                     e);
         }
     }
 
-    private static File requireReadable(Path file, String setting) throws IOException {
+    private static File requireReadable(Path file, String settingName) throws IOException {
         if (!Files.isReadable(file)) {
             throw new IOException(
                     "cannot read the %s file %s; check the path and its permissions"
-                            .formatted(setting, file));
+                            .formatted(settingName, file));
         }
         return file.toFile();
     }
 
-    SslHandler accept(Channel channel) {
+    SslHandler newServerHandler(Channel channel) {
         return serverContext.newHandler(channel.alloc());
     }
 
-    SslHandler dial(Channel channel) {
+    SslHandler newClientHandler(Channel channel) {
         return clientContext.newHandler(channel.alloc());
     }
 
     /// Verifies that the certificate of the other side, if there is TLS, names this host.
-    public static void checkName(Channel channel, HostName host) throws RefusedException {
-        var handler = channel.pipeline().get(SslHandler.class);
-        if (handler == null) {
+    public static void checkCertificateName(Channel channel, HostName host)
+            throws PeerRejectedException {
+        var sslHandler = channel.pipeline().get(SslHandler.class);
+        if (sslHandler == null) {
             return;
         }
         try {
-            var certificates = handler.engine().getSession().getPeerCertificates();
-            var names = names((X509Certificate) certificates[0]);
-            if (!names.contains(host.toString())) {
-                throw new RefusedException(
+            var certificates = sslHandler.engine().getSession().getPeerCertificates();
+            var certifiedNames = certifiedNames((X509Certificate) certificates[0]);
+            if (!certifiedNames.contains(host.toString())) {
+                throw new PeerRejectedException(
                         CloseReason.WRONG_NAME,
                         ("the certificate of %s was issued for %s; use one with the"
                                         + " server's name")
-                                .formatted(host, names));
+                                .formatted(host, certifiedNames));
             }
         } catch (SSLPeerUnverifiedException e) {
-            throw new RefusedException(
+            throw new PeerRejectedException(
                     CloseReason.CERTIFICATE, "the peer presented no TLS certificate", e);
         }
     }
 
-    private static List<String> names(X509Certificate certificate) throws RefusedException {
+    private static List<String> certifiedNames(X509Certificate certificate)
+            throws PeerRejectedException {
         try {
-            var names = new ArrayList<String>();
+            var certifiedNames = new ArrayList<String>();
             for (var nameComponent :
                     new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
                 if (nameComponent.getType().equalsIgnoreCase("CN")) {
-                    names.add(nameComponent.getValue().toString());
+                    certifiedNames.add(nameComponent.getValue().toString());
                 }
             }
             Collection<List<?>> alternativeNames = certificate.getSubjectAlternativeNames();
             if (alternativeNames != null) {
                 alternativeNames.stream()
-                        .filter(other -> other.getFirst().equals(DNS_NAME))
-                        .forEach(other -> names.add(other.get(1).toString()));
+                        .filter(alternativeName -> alternativeName.getFirst().equals(DNS_NAME_TYPE))
+                        .forEach(alternativeName ->
+                                certifiedNames.add(alternativeName.get(1).toString()));
             }
-            return names;
+            return certifiedNames;
         } catch (InvalidNameException | CertificateParsingException e) {
-            throw new RefusedException(
+            throw new PeerRejectedException(
                     CloseReason.CERTIFICATE,
                     "cannot parse the names in the peer's TLS certificate",
                     e);

@@ -31,19 +31,19 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     static final int TIMEOUT_SECONDS = 15;
 
     /// Reading pauses when this many bytes are queued behind the current command.
-    private static final int READ_AHEAD = 1 << 16;
+    private static final int READ_AHEAD_BYTES = 1 << 16;
 
-    private static final int MAX_NAME = 64;
+    private static final int MAX_COMMAND_NAME_BYTES = 64;
 
     private final Channel channel;
     private final KeyValueClient store;
     private final RedisParser parser = new RedisParser();
     private ByteBuf input = Unpooled.EMPTY_BUFFER;
     private @Nullable CompletableFuture<?> pendingReply;
-    private int seconds;
-    private boolean processing;
-    private boolean inputEnded;
-    private boolean isFinished;
+    private int secondsWaited;
+    private boolean isProcessing;
+    private boolean hasInputEnded;
+    private boolean isClosing;
 
     RedisConnection(Channel channel, KeyValueClient store) {
         this.channel = channel;
@@ -53,26 +53,26 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         var bytes = (ByteBuf) message;
-        if (isFinished) {
+        if (isClosing) {
             bytes.release();
             return;
         }
         input = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(channel.alloc(), input, bytes);
-        process();
+        processInput();
     }
 
-    private boolean isReady() {
-        return !isFinished && pendingReply == null && channel.isWritable();
+    private boolean canRunNextCommand() {
+        return !isClosing && pendingReply == null && channel.isWritable();
     }
 
-    private void process() {
-        if (processing) {
+    private void processInput() {
+        if (isProcessing) {
             return;
         }
-        processing = true;
+        isProcessing = true;
         try {
-            while (isReady() && input.isReadable()) {
-                var command = parser.next(input);
+            while (canRunNextCommand() && input.isReadable()) {
+                var command = parser.nextCommand(input);
                 if (command == null) {
                     break;
                 }
@@ -81,46 +81,48 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                 }
             }
         } catch (ProtocolException e) {
-            finish("-ERR Protocol error: " + e.getMessage());
+            sendFinalReply("-ERR Protocol error: " + e.getMessage());
         }
-        processing = false;
-        if (isFinished || !input.isReadable()) {
+        isProcessing = false;
+        if (isClosing || !input.isReadable()) {
             input.release();
             input = Unpooled.EMPTY_BUFFER;
         } else {
             input.discardSomeReadBytes();
         }
-        if (inputEnded && (isFinished || isReady())) {
+        if (hasInputEnded && (isClosing || canRunNextCommand())) {
             channel.write(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
-        channel.config().setAutoRead(isReady() || input.readableBytes() < READ_AHEAD);
+        channel.config()
+                .setAutoRead(canRunNextCommand() || input.readableBytes() < READ_AHEAD_BYTES);
         channel.flush();
     }
 
     private void execute(List<byte[]> command) {
-        var name = lowerCaseText(command.getFirst());
-        int count = command.size() - 1;
-        if (!acceptsArguments(name, count)) {
-            writeLine("-ERR wrong number of arguments for '" + name + "' command");
+        var commandName = lowerCaseText(command.getFirst());
+        int argumentCount = command.size() - 1;
+        if (!isValidArgumentCount(commandName, argumentCount)) {
+            writeLine("-ERR wrong number of arguments for '" + commandName + "' command");
             return;
         }
-        switch (name) {
+        switch (commandName) {
             case "get" ->
-                    await(
+                    replyWhenComplete(
                             store.get(command.get(1)),
                             value ->
                                     value.ifPresentOrElse(
                                             this::writeBulkString, () -> writeLine("$-1")));
             case "set" -> {
-                if (count == 2) {
-                    await(store.set(command.get(1), command.get(2)), _ -> writeLine("+OK"));
+                if (argumentCount == 2) {
+                    replyWhenComplete(
+                            store.set(command.get(1), command.get(2)), _ -> writeLine("+OK"));
                 } else {
                     writeLine("-ERR SET options are not supported; use SET key value");
                 }
             }
-            case "del" -> delete(command, 1, 0);
+            case "del" -> deleteKeysFrom(command, 1, 0);
             case "ping", "echo" -> {
-                if (count == 0) {
+                if (argumentCount == 0) {
                     writeLine("+PONG");
                 } else {
                     writeBulkString(command.get(1));
@@ -130,71 +132,77 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                 if (lowerCaseText(command.get(1)).equals("0")) {
                     writeLine("+OK");
                 } else {
-                    finish("-ERR DB index is out of range; use database 0");
+                    sendFinalReply("-ERR DB index is out of range; use database 0");
                 }
             }
-            case "quit" -> finish("+OK");
+            case "quit" -> sendFinalReply("+OK");
             // The commands that follow these must not be executed.
             case "multi" ->
-                    finish("-ERR transactions are not supported; send commands without MULTI");
+                    sendFinalReply(
+                            "-ERR transactions are not supported; send commands without MULTI");
             case "post", "host:" ->
-                    finish("-ERR this port does not serve HTTP; use a Redis client");
-            default -> writeLine("-ERR unknown command '" + name + "'; use GET, SET, DEL or PING");
+                    sendFinalReply("-ERR this port does not serve HTTP; use a Redis client");
+            default ->
+                    writeLine(
+                            "-ERR unknown command '"
+                                    + commandName
+                                    + "'; use GET, SET, DEL or PING");
         }
     }
 
     private static String lowerCaseText(byte[] bytes) {
-        return new String(bytes, 0, Math.min(bytes.length, MAX_NAME), UTF_8)
+        return new String(bytes, 0, Math.min(bytes.length, MAX_COMMAND_NAME_BYTES), UTF_8)
                 .toLowerCase(Locale.ROOT);
     }
 
-    private static boolean acceptsArguments(String name, int count) {
-        return switch (name) {
-            case "get", "echo", "select" -> count == 1;
-            case "set" -> count >= 2;
-            case "del" -> count >= 1;
-            case "ping" -> count <= 1;
+    private static boolean isValidArgumentCount(String commandName, int argumentCount) {
+        return switch (commandName) {
+            case "get", "echo", "select" -> argumentCount == 1;
+            case "set" -> argumentCount >= 2;
+            case "del" -> argumentCount >= 1;
+            case "ping" -> argumentCount <= 1;
             default -> true;
         };
     }
 
-    private void delete(List<byte[]> command, int keyIndex, int deletedCount) {
+    private void deleteKeysFrom(List<byte[]> command, int keyIndex, int deletedCount) {
         if (keyIndex == command.size()) {
             writeLine(":" + deletedCount);
         } else {
-            await(
+            replyWhenComplete(
                     store.delete(command.get(keyIndex)),
-                    existed ->
-                            delete(
+                    keyExisted ->
+                            deleteKeysFrom(
                                     command,
                                     keyIndex + 1,
-                                    existed ? deletedCount + 1 : deletedCount));
+                                    keyExisted ? deletedCount + 1 : deletedCount));
         }
     }
 
-    private <T> void await(CompletableFuture<T> request, Consumer<T> reply) {
-        pendingReply = request;
-        seconds = 0;
+    private <T> void replyWhenComplete(
+            CompletableFuture<T> responseFuture, Consumer<T> replyWriter) {
+        pendingReply = responseFuture;
+        secondsWaited = 0;
         var _ =
-                request.whenComplete((result, failure) -> {
+                responseFuture.whenComplete((result, failure) -> {
                     pendingReply = null;
-                    if (isFinished) {
+                    if (isClosing) {
                         return;
                     }
                     if (failure == null) {
-                        reply.accept(result);
+                        replyWriter.accept(result);
                     } else {
                         writeLine(
                                 "-ERR "
                                         + Objects.requireNonNullElse(failure.getCause(), failure)
                                                 .getMessage());
                     }
-                    process();
+                    processInput();
                 });
     }
 
     private void writeLine(String text) {
-        write(
+        writeWithCrlf(
                 channel.alloc()
                         .ioBuffer(text.length() + 2)
                         .writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(UTF_8)));
@@ -202,17 +210,17 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
 
     private void writeBulkString(byte[] value) {
         writeLine("$" + value.length);
-        write(channel.alloc().ioBuffer(value.length + 2).writeBytes(value));
+        writeWithCrlf(channel.alloc().ioBuffer(value.length + 2).writeBytes(value));
     }
 
-    private void write(ByteBuf line) {
+    private void writeWithCrlf(ByteBuf line) {
         var _ = channel.write(line.writeByte('\r').writeByte('\n'), channel.voidPromise());
     }
 
     /// Sends a last reply. Input is then discarded for a while, because closing a socket with
     /// unread input resets it, and the client could lose the reply.
-    private void finish(String reply) {
-        stop();
+    private void sendFinalReply(String reply) {
+        stopProcessing();
         writeLine(reply);
         channel.write(Unpooled.EMPTY_BUFFER)
                 .addListener(_ -> {
@@ -223,9 +231,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    private void stop() {
-        isFinished = true;
-        seconds = 0;
+    private void stopProcessing() {
+        isClosing = true;
+        secondsWaited = 0;
         if (pendingReply != null) {
             pendingReply.cancel(false);
         }
@@ -233,39 +241,39 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
 
     /// Enforces the timeout. Called once a second.
     void tick() {
-        if (++seconds <= TIMEOUT_SECONDS) {
+        if (++secondsWaited <= TIMEOUT_SECONDS) {
             return;
         }
-        if (isFinished) {
+        if (isClosing) {
             var _ = channel.close();
         } else if (pendingReply != null) {
             // Later commands could overtake this one, so the connection ends here.
-            finish(
+            sendFinalReply(
                     "-ERR the cluster did not respond, and the command may still take effect; check"
                             + " that enough servers are running");
-            process();
+            processInput();
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (channel.isWritable()) {
-            channel.eventLoop().execute(this::process);
+            channel.eventLoop().execute(this::processInput);
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            inputEnded = true;
-            process();
+            hasInputEnded = true;
+            processInput();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        stop();
-        process();
+        stopProcessing();
+        processInput();
     }
 
     @Override

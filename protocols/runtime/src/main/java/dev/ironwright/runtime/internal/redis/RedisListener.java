@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /// Everything runs on that client's thread, so the host's thread sees a single connection.
 public final class RedisListener implements AutoCloseable {
 
-    private static final int SESSIONS = 256;
+    private static final int CLIENT_SESSION_COUNT = 256;
     private static final int MAX_CONNECTIONS = 10_000;
 
     /// Generous, because many clients send a whole pipeline before they read any reply.
@@ -39,23 +39,28 @@ public final class RedisListener implements AutoCloseable {
 
     /// Listens on the server's own address, with the cluster's TLS settings.
     public static RedisListener open(
-            HostCode code, HostName self, ClusterConfiguration configuration) throws IOException {
+            HostCode hostCode, HostName localServer, ClusterConfiguration configuration)
+            throws IOException {
         var address =
                 new InetSocketAddress(
-                        configuration.address(self).getAddress(), configuration.redisPort(self));
-        var listener = new RedisListener(Client.connect(code, configuration, SESSIONS));
+                        configuration.address(localServer).getAddress(),
+                        configuration.redisPort(localServer));
+        var listener =
+                new RedisListener(Client.connect(hostCode, configuration, CLIENT_SESSION_COUNT));
         var endpoint = listener.client.endpoint();
         try {
-            endpoint.listen(address, listener::accept);
+            endpoint.listen(address, listener::newConnectionHandler);
         } catch (IOException e) {
             listener.close();
             throw new IOException(e.getMessage() + "; choose another port for redis", e);
         }
-        var _ = endpoint.loop().scheduleWithFixedDelay(listener::tick, 1, 1, TimeUnit.SECONDS);
+        var _ =
+                endpoint.loop()
+                        .scheduleWithFixedDelay(listener::tickConnections, 1, 1, TimeUnit.SECONDS);
         return listener;
     }
 
-    private ChannelHandler accept(Channel channel) {
+    private ChannelHandler newConnectionHandler(Channel channel) {
         channel.config()
                 .setWriteBufferWaterMark(WRITE_WATER_MARK)
                 .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
@@ -69,7 +74,7 @@ public final class RedisListener implements AutoCloseable {
         return connection;
     }
 
-    private void tick() {
+    private void tickConnections() {
         List.copyOf(connections).forEach(RedisConnection::tick);
     }
 

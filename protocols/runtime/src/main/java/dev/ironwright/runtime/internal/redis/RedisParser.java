@@ -15,35 +15,35 @@ import java.util.List;
 /// Memory is allocated for bytes that have arrived, never for a declared length.
 final class RedisParser {
 
-    private static final int MAX_LINE = 1 << 16;
+    private static final int MAX_LINE_BYTES = 1 << 16;
     private static final int MAX_ARGUMENTS = 1 << 16;
-    private static final int MAX_COMMAND = 1 << 24;
+    private static final int MAX_COMMAND_BYTES = 1 << 24;
 
     private List<byte[]> arguments = List.of();
     private int remainingArguments;
-    private int bytes;
+    private int commandBytes;
 
     /// Returns the next command, which is empty for a blank line, or null if it is incomplete.
-    @Nullable List<byte[]> next(ByteBuf in) throws ProtocolException {
+    @Nullable List<byte[]> nextCommand(ByteBuf in) throws ProtocolException {
         if (remainingArguments == 0) {
-            int end = lineEnd(in);
-            if (end < 0) {
+            int lineEndIndex = findLineEnd(in);
+            if (lineEndIndex < 0) {
                 return null;
             }
             if (in.getByte(in.readerIndex()) != '*') {
-                return parseInline(in.readSlice(end + 1 - in.readerIndex()));
+                return parseInline(in.readSlice(lineEndIndex + 1 - in.readerIndex()));
             }
-            long count = length(in, end);
-            if (count > MAX_ARGUMENTS) {
+            long argumentCount = parseLength(in, lineEndIndex);
+            if (argumentCount > MAX_ARGUMENTS) {
                 throw new ProtocolException("more than 65536 arguments; split the command");
             }
-            in.readerIndex(end + 1);
-            remainingArguments = (int) count;
+            in.readerIndex(lineEndIndex + 1);
+            remainingArguments = (int) argumentCount;
             arguments = new ArrayList<>(3);
-            bytes = 0;
+            commandBytes = 0;
         }
         for (; remainingArguments > 0; remainingArguments--) {
-            if (!readArgument(in)) {
+            if (!tryReadArgument(in)) {
                 return null;
             }
         }
@@ -52,44 +52,45 @@ final class RedisParser {
         return command;
     }
 
-    private boolean readArgument(ByteBuf in) throws ProtocolException {
-        int end = lineEnd(in);
-        if (end < 0) {
+    private boolean tryReadArgument(ByteBuf in) throws ProtocolException {
+        int lineEndIndex = findLineEnd(in);
+        if (lineEndIndex < 0) {
             return false;
         }
         if (in.getByte(in.readerIndex()) != '$') {
             throw new ProtocolException("expected '$'");
         }
-        long length = length(in, end);
-        if (length > MAX_COMMAND - bytes) {
+        long length = parseLength(in, lineEndIndex);
+        if (length > MAX_COMMAND_BYTES - commandBytes) {
             throw new ProtocolException("the command exceeds 16 MiB; send a smaller value");
         }
-        if (in.writerIndex() - (end + 1) < length + 2) {
+        if (in.writerIndex() - (lineEndIndex + 1) < length + 2) {
             return false;
         }
         var argument = new byte[(int) length];
-        in.readerIndex(end + 1).readBytes(argument);
+        in.readerIndex(lineEndIndex + 1).readBytes(argument);
         if (in.readByte() != '\r' || in.readByte() != '\n') {
             throw new ProtocolException("expected CRLF after a bulk string");
         }
         arguments.add(argument);
-        bytes += argument.length;
+        commandBytes += argument.length;
         return true;
     }
 
-    private static int lineEnd(ByteBuf in) throws ProtocolException {
-        int length = in.bytesBefore(Math.min(in.readableBytes(), MAX_LINE), (byte) '\n');
-        if (length < 0 && in.readableBytes() >= MAX_LINE) {
+    private static int findLineEnd(ByteBuf in) throws ProtocolException {
+        int length = in.bytesBefore(Math.min(in.readableBytes(), MAX_LINE_BYTES), (byte) '\n');
+        if (length < 0 && in.readableBytes() >= MAX_LINE_BYTES) {
             throw new ProtocolException("the line exceeds 64 KiB; use bulk strings");
         }
         return length < 0 ? -1 : in.readerIndex() + length;
     }
 
-    private static long length(ByteBuf in, int end) throws ProtocolException {
+    private static long parseLength(ByteBuf in, int lineEndIndex) throws ProtocolException {
         int firstDigitIndex = in.readerIndex() + 1;
-        boolean isValid = firstDigitIndex < end - 1 && in.getByte(end - 1) == '\r';
+        boolean isValid =
+                firstDigitIndex < lineEndIndex - 1 && in.getByte(lineEndIndex - 1) == '\r';
         long length = 0;
-        for (int index = firstDigitIndex; isValid && index < end - 1; index++) {
+        for (int index = firstDigitIndex; isValid && index < lineEndIndex - 1; index++) {
             int digit = in.getByte(index) - '0';
             isValid = digit >= 0 && digit <= 9;
             length = Math.min(10 * length + digit, Integer.MAX_VALUE);
@@ -109,7 +110,7 @@ final class RedisParser {
                 var inlineArgument = new ByteArrayOutputStream();
                 for (; !isSpace(nextByte); nextByte = line.readByte()) {
                     if (nextByte == '"' || nextByte == '\'') {
-                        readQuoted(line, nextByte, inlineArgument);
+                        readQuotedString(line, nextByte, inlineArgument);
                     } else {
                         inlineArgument.write(nextByte);
                     }
@@ -120,7 +121,8 @@ final class RedisParser {
         return inlineArguments;
     }
 
-    private static void readQuoted(ByteBuf line, byte quote, ByteArrayOutputStream inlineArgument)
+    private static void readQuotedString(
+            ByteBuf line, byte quote, ByteArrayOutputStream inlineArgument)
             throws ProtocolException {
         while (line.readableBytes() > 1) {
             byte nextByte = line.readByte();

@@ -18,50 +18,52 @@ import java.util.TreeSet;
 /// A server can therefore tell an expired session from a new one, without relying on clocks.
 public final class RegisteredSession implements ClientSession {
 
-    private final ClientSession session;
+    private final ClientSession innerSession;
     private final Set<HostName> registeredServers = new TreeSet<>();
 
     /// Messages that wait for the registration.
     private final Map<HostName, List<Host.Sent>> heldMessages = new HashMap<>();
 
-    public RegisteredSession(ClientSession session) {
-        this.session = session;
+    public RegisteredSession(ClientSession innerSession) {
+        this.innerSession = innerSession;
     }
 
     @Override
-    public void startAfter(long number) {
-        session.startAfter(number);
+    public void startAfter(long requestNumber) {
+        innerSession.startAfter(requestNumber);
     }
 
     @Override
     public void replace(ClientSession abandonedSession) {
         if (abandonedSession instanceof RegisteredSession previousSession) {
-            session.replace(previousSession.session);
+            innerSession.replace(previousSession.innerSession);
         }
     }
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
-        return wrap(session.ask(request));
+        return wrapOrRegister(innerSession.ask(request));
     }
 
     @Override
     public List<Host.Sent> askAgain() {
         heldMessages.clear();
-        var frames = wrap(session.askAgain());
+        var frames = wrapOrRegister(innerSession.askAgain());
         registeredServers.forEach(
-                server -> frames.add(new Host.Sent(server, SessionEnvelope.MESSAGE.bytes())));
+                server -> frames.add(new Host.Sent(server, SessionEnvelope.MESSAGE.emptyFrame())));
         return frames;
     }
 
-    private List<Host.Sent> wrap(List<Host.Sent> messages) {
+    private List<Host.Sent> wrapOrRegister(List<Host.Sent> messages) {
         var frames = new ArrayList<Host.Sent>();
-        for (var sent : messages) {
-            if (registeredServers.contains(sent.to())) {
-                frames.add(new Host.Sent(sent.to(), SessionEnvelope.MESSAGE.wrap(sent.message())));
+        for (var message : messages) {
+            if (registeredServers.contains(message.to())) {
+                frames.add(
+                        new Host.Sent(
+                                message.to(), SessionEnvelope.MESSAGE.wrap(message.message())));
             } else {
-                heldMessages.computeIfAbsent(sent.to(), _ -> new ArrayList<>()).add(sent);
-                frames.add(new Host.Sent(sent.to(), SessionEnvelope.OPEN.bytes()));
+                heldMessages.computeIfAbsent(message.to(), _ -> new ArrayList<>()).add(message);
+                frames.add(new Host.Sent(message.to(), SessionEnvelope.OPEN.emptyFrame()));
             }
         }
         return frames;
@@ -69,7 +71,7 @@ public final class RegisteredSession implements ClientSession {
 
     @Override
     public Heard hear(HostName source, byte[] message) {
-        var envelope = SessionEnvelope.of(message);
+        var envelope = SessionEnvelope.parseHeader(message);
         if (envelope == SessionEnvelope.EXPIRED) {
             throw new SessionExpiredException(source, 0);
         }
@@ -78,14 +80,14 @@ public final class RegisteredSession implements ClientSession {
             var releasedMessages = heldMessages.remove(source);
             return new Heard(
                     Optional.empty(),
-                    releasedMessages == null ? List.of() : wrap(releasedMessages));
+                    releasedMessages == null ? List.of() : wrapOrRegister(releasedMessages));
         }
-        var reaction = session.hear(source, message);
-        return new Heard(reaction.answer(), wrap(reaction.next()));
+        var reaction = innerSession.hear(source, message);
+        return new Heard(reaction.answer(), wrapOrRegister(reaction.next()));
     }
 
     @Override
     public Optional<HostName> leader() {
-        return session.leader();
+        return innerSession.leader();
     }
 }

@@ -14,50 +14,51 @@ import java.util.Optional;
 /// The client's side of exactly-once delivery. [SessionHost] is the server's side.
 public final class ReliableSession implements ClientSession {
 
-    private final ClientSession session;
+    private final ClientSession innerSession;
     private final List<HostName> servers;
     private final Map<HostName, SessionChannel> channels = new HashMap<>();
 
     /// The messages of the current request, which a retry must not send under a new number.
     private final List<Host.Sent> sentMessages = new ArrayList<>();
 
-    private long baseNumber;
+    private long baseSequence;
 
-    public ReliableSession(ClientSession session, List<HostName> servers) {
-        this.session = session;
+    public ReliableSession(ClientSession innerSession, List<HostName> servers) {
+        this.innerSession = innerSession;
         this.servers = servers;
     }
 
     @Override
-    public void startAfter(long number) {
-        baseNumber = number;
-        session.startAfter(number);
+    public void startAfter(long requestNumber) {
+        baseSequence = requestNumber;
+        innerSession.startAfter(requestNumber);
     }
 
     @Override
     public void replace(ClientSession abandonedSession) {
         if (abandonedSession instanceof ReliableSession previousSession) {
-            session.replace(previousSession.session);
+            innerSession.replace(previousSession.innerSession);
         }
     }
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
         sentMessages.clear();
-        return session.ask(request).stream().map(this::send).toList();
+        return innerSession.ask(request).stream().map(this::toSequencedFrame).toList();
     }
 
     @Override
     public List<Host.Sent> askAgain() {
         var frames = new ArrayList<Host.Sent>();
         for (var server : servers) {
-            channel(server).retransmit(frame -> frames.add(new Host.Sent(server, frame)));
+            channelTo(server).retransmit(frame -> frames.add(new Host.Sent(server, frame)));
             // The reply may come from a server that never received the request.
-            frames.add(new Host.Sent(server, channel(server).control(SessionFrame.POLL)));
+            frames.add(
+                    new Host.Sent(server, channelTo(server).controlFrame(SessionFrame.POLL_FRAME)));
         }
-        for (var message : session.askAgain()) {
+        for (var message : innerSession.askAgain()) {
             if (!wasSent(message)) {
-                frames.add(send(message));
+                frames.add(toSequencedFrame(message));
             }
         }
         return frames;
@@ -70,40 +71,41 @@ public final class ReliableSession implements ClientSession {
                                 && Arrays.equals(it.message(), message.message()));
     }
 
-    private Host.Sent send(Host.Sent message) {
+    private Host.Sent toSequencedFrame(Host.Sent message) {
         sentMessages.add(message);
-        return new Host.Sent(message.to(), channel(message.to()).send(message.message()));
+        return new Host.Sent(
+                message.to(), channelTo(message.to()).enqueueAndEncode(message.message()));
     }
 
-    private SessionChannel channel(HostName server) {
-        return channels.computeIfAbsent(server, _ -> new SessionChannel(baseNumber));
+    private SessionChannel channelTo(HostName server) {
+        return channels.computeIfAbsent(server, _ -> new SessionChannel(baseSequence));
     }
 
     @Override
-    public Heard hear(HostName source, byte[] bytes) {
-        var frame = SessionFrame.read(bytes);
-        var channel = channel(source);
+    public Heard hear(HostName source, byte[] frameBytes) {
+        var frame = SessionFrame.read(frameBytes);
+        var channel = channelTo(source);
         if (frame == null || channel.followsGap(frame)) {
             return new Heard(Optional.empty(), List.of());
         }
-        boolean isNew = channel.isNew(frame);
-        var outgoing = new ArrayList<Host.Sent>();
-        if (channel.accept(frame)) {
-            outgoing.add(new Host.Sent(source, channel.control(SessionFrame.ACK)));
+        boolean isNewMessage = channel.isNewMessage(frame);
+        var outgoingFrames = new ArrayList<Host.Sent>();
+        if (channel.recordReceived(frame)) {
+            outgoingFrames.add(new Host.Sent(source, channel.controlFrame(SessionFrame.ACK_FRAME)));
         }
-        if (!isNew) {
-            return new Heard(Optional.empty(), outgoing);
+        if (!isNewMessage) {
+            return new Heard(Optional.empty(), outgoingFrames);
         }
-        var reaction = session.hear(source, frame.message());
-        if (reaction.answer().isPresent() && session.takesFirstAnswer()) {
-            channels.values().forEach(SessionChannel::withdraw);
+        var reaction = innerSession.hear(source, frame.message());
+        if (reaction.answer().isPresent() && innerSession.takesFirstAnswer()) {
+            channels.values().forEach(SessionChannel::cancelRetransmissions);
         }
-        reaction.next().forEach(message -> outgoing.add(send(message)));
-        return new Heard(reaction.answer(), outgoing);
+        reaction.next().forEach(message -> outgoingFrames.add(toSequencedFrame(message)));
+        return new Heard(reaction.answer(), outgoingFrames);
     }
 
     @Override
     public Optional<HostName> leader() {
-        return session.leader();
+        return innerSession.leader();
     }
 }

@@ -20,14 +20,14 @@ public final class RequestTracker {
     private static final long INITIAL_BACKOFF_NANOS = 250_000_000;
 
     /// Extends the timeout for large requests, whose retries would congest the connection.
-    private static final long NANOS_PER_BYTE = 100;
+    private static final long TRANSFER_NANOS_PER_BYTE = 100;
 
     private static final long MAX_BACKOFF_NANOS = 2_000_000_000;
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
-    private static final int MAX_TRANSFER_GROWTH = 64;
+    private static final int MAX_TRANSFER_TIME_FACTOR = 64;
 
     private final ClientSession session;
-    private final Predicate<Host.Sent> sender;
+    private final Predicate<Host.Sent> messageSender;
     private final List<HostName> recipients = new ArrayList<>();
     private final List<Host.Sent> unsentMessages = new ArrayList<>();
     private final Set<HostName> contactedServers = new HashSet<>();
@@ -36,29 +36,30 @@ public final class RequestTracker {
 
     /// The time allowed for transferring the request. It grows faster than the pause, because on a
     /// slow link each retry delays the requests that follow.
-    private long transferNanos;
+    private long transferAllowanceNanos;
 
-    private long maxTransferNanos;
-    private long sentAt;
-    private long numberedFrom;
+    private long maxTransferAllowanceNanos;
+    private long sentAtNanos;
+    private long baseRequestNumber;
 
-    /// @param sender sends a message, and returns false if there is no connection
-    public RequestTracker(ClientSession session, Predicate<Host.Sent> sender) {
+    /// @param messageSender sends a message, and returns false if there is no connection
+    public RequestTracker(ClientSession session, Predicate<Host.Sent> messageSender) {
         this.session = session;
-        this.sender = sender;
+        this.messageSender = messageSender;
     }
 
     /// Starts a request. Fails it and returns false if the protocol cannot encode it.
-    public boolean start(PendingRequest pendingRequest, long now) {
+    public boolean startRequest(PendingRequest pendingRequest, long nowNanos) {
         response = pendingRequest.response();
         backoffNanos = INITIAL_BACKOFF_NANOS;
-        transferNanos = pendingRequest.request().length * NANOS_PER_BYTE;
-        maxTransferNanos = Math.min(MAX_TRANSFER_GROWTH * transferNanos, MAX_TRANSFER_NANOS);
+        transferAllowanceNanos = pendingRequest.request().length * TRANSFER_NANOS_PER_BYTE;
+        maxTransferAllowanceNanos =
+                Math.min(MAX_TRANSFER_TIME_FACTOR * transferAllowanceNanos, MAX_TRANSFER_NANOS);
         try {
-            send(session.ask(pendingRequest.request()), now);
+            startAttempt(session.ask(pendingRequest.request()), nowNanos);
             return true;
         } catch (IllegalArgumentException e) {
-            fail(e);
+            failRequest(e);
             return false;
         }
     }
@@ -68,14 +69,14 @@ public final class RequestTracker {
             @SuppressWarnings("ArrayRecordComponent") byte[] request,
             CompletableFuture<byte[]> response) {}
 
-    private void retransmit(long now) {
+    private void retransmit(long nowNanos) {
         backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
-        transferNanos = Math.min(4 * transferNanos, maxTransferNanos);
-        send(session.askAgain(), now);
+        transferAllowanceNanos = Math.min(4 * transferAllowanceNanos, maxTransferAllowanceNanos);
+        startAttempt(session.askAgain(), nowNanos);
     }
 
-    private void send(List<Host.Sent> messages, long now) {
-        sentAt = now;
+    private void startAttempt(List<Host.Sent> messages, long nowNanos) {
+        sentAtNanos = nowNanos;
         recipients.clear();
         unsentMessages.clear();
         transmitAll(messages);
@@ -91,7 +92,7 @@ public final class RequestTracker {
     }
 
     private boolean transmit(Host.Sent message) {
-        boolean wasSent = sender.test(message);
+        boolean wasSent = messageSender.test(message);
         if (wasSent) {
             contactedServers.add(message.to());
         }
@@ -99,15 +100,15 @@ public final class RequestTracker {
     }
 
     /// Returns the servers that may have received a message of this session.
-    Set<HostName> contacted() {
+    Set<HostName> contactedServers() {
         return contactedServers;
     }
 
-    /// Raises the request numbers to `firstNumber` if they lag by more than the tolerance.
-    void renumber(long firstNumber, long tolerance) {
-        if (firstNumber - numberedFrom > tolerance) {
-            numberedFrom = firstNumber;
-            session.startAfter(firstNumber);
+    /// Raises the request numbers to `firstRequestNumber` if they lag by more than the tolerance.
+    void raiseRequestNumbers(long firstRequestNumber, long toleratedLag) {
+        if (firstRequestNumber - baseRequestNumber > toleratedLag) {
+            baseRequestNumber = firstRequestNumber;
+            session.startAfter(firstRequestNumber);
         }
     }
 
@@ -115,33 +116,34 @@ public final class RequestTracker {
         return session;
     }
 
-    private boolean isAwaited() {
+    private boolean isAwaitingResponse() {
         return response != null && !response.isDone();
     }
 
     /// Returns whether the caller has cancelled the request or let it time out.
-    boolean isAbandoned() {
+    boolean isRequestAbandoned() {
         return response != null && response.isDone();
     }
 
     /// Retransmits the request if its response is overdue.
-    public void tick(long now) {
-        if (isAwaited() && now - sentAt >= backoffNanos + transferNanos) {
-            retransmit(now);
+    public void retransmitIfOverdue(long nowNanos) {
+        if (isAwaitingResponse()
+                && nowNanos - sentAtNanos >= backoffNanos + transferAllowanceNanos) {
+            retransmit(nowNanos);
         }
     }
 
     /// Sends the messages that were waiting for a connection to this server.
-    public void connected(HostName server) {
-        if (isAwaited()) {
+    public void onConnected(HostName server) {
+        if (isAwaitingResponse()) {
             unsentMessages.removeIf(message -> message.to().equals(server) && transmit(message));
         }
     }
 
     /// Retransmits the request if it or its response may have been lost with the connection.
-    public void disconnected(HostName server, long now) {
-        if (isAwaited() && recipients.contains(server)) {
-            retransmit(now);
+    public void onDisconnected(HostName server, long nowNanos) {
+        if (isAwaitingResponse() && recipients.contains(server)) {
+            retransmit(nowNanos);
         }
     }
 
@@ -151,24 +153,24 @@ public final class RequestTracker {
     ///     session can be reused before the task runs
     @Nullable Runnable receive(HostName server, byte[] message) {
         var reaction = session.hear(server, message);
-        if (!isAbandoned() || reaction.answer().isPresent()) {
+        if (!isRequestAbandoned() || reaction.answer().isPresent()) {
             transmitAll(reaction.next());
         }
-        var future = response;
-        if (reaction.answer().isEmpty() || future == null) {
+        var responseFuture = response;
+        if (reaction.answer().isEmpty() || responseFuture == null) {
             return null;
         }
         response = null;
-        var bytes = reaction.answer().get();
-        return () -> future.complete(bytes);
+        var responseBytes = reaction.answer().get();
+        return () -> responseFuture.complete(responseBytes);
     }
 
     /// Returns whether the first reply from any server completes a request.
-    boolean takesFirstAnswer() {
+    boolean completesOnFirstReply() {
         return session.takesFirstAnswer();
     }
 
-    boolean isRedundant(HostName server) {
+    boolean isReplyRedundant(HostName server) {
         return session.isRedundant(server);
     }
 
@@ -177,7 +179,7 @@ public final class RequestTracker {
     }
 
     /// Fails the pending request, if any.
-    void fail(Throwable cause) {
+    void failRequest(Throwable cause) {
         if (response != null) {
             response.completeExceptionally(cause);
             response = null;

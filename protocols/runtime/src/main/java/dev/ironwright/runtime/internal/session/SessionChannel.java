@@ -13,87 +13,100 @@ import java.util.function.Consumer;
 final class SessionChannel {
 
     /// The number of unacknowledged messages at which a separate acknowledgement is sent.
-    private static final int ACKNOWLEDGE_AFTER = 8;
+    private static final int UNACKED_MESSAGES_BEFORE_ACK = 8;
 
     private final Outbox outbox = new Outbox();
 
     /// All messages up to this number were delivered, or withdrawn by their sender.
-    private long lastReceived;
+    private long lastReceivedSequence;
 
     /// Later messages that were delivered out of order.
-    private final TreeSet<Long> outOfOrder = new TreeSet<>();
+    private final TreeSet<Long> outOfOrderSequences = new TreeSet<>();
 
-    /// @param lastUsedNumber an upper bound on the numbers used by earlier channels of this name
-    SessionChannel(long lastUsedNumber) {
-        outbox.restore(lastUsedNumber + 1, List.of());
+    /// @param lastUsedSequence an upper bound on the numbers used by earlier channels of this name
+    SessionChannel(long lastUsedSequence) {
+        outbox.restore(lastUsedSequence + 1, List.of());
     }
 
     /// Retains a message until it is acknowledged, and returns its frame.
-    byte[] send(byte[] message) {
+    byte[] enqueueAndEncode(byte[] message) {
         outbox.add(message);
-        return data(outbox.end() - 1);
+        return dataFrame(outbox.endSequence() - 1);
     }
 
-    void retransmit(Consumer<byte[]> sender) {
-        for (long number = outbox.first(); number < outbox.end(); number++) {
-            sender.accept(data(number));
+    void retransmit(Consumer<byte[]> frameSender) {
+        for (long sequenceNumber = outbox.firstSequence();
+                sequenceNumber < outbox.endSequence();
+                sequenceNumber++) {
+            frameSender.accept(dataFrame(sequenceNumber));
         }
     }
 
-    private byte[] data(long number) {
+    private byte[] dataFrame(long sequenceNumber) {
         return new SessionFrame(
-                        SessionFrame.DATA, lastReceived, outbox.first(), number, outbox.get(number))
-                .bytes();
+                        SessionFrame.DATA_FRAME,
+                        lastReceivedSequence,
+                        outbox.firstSequence(),
+                        sequenceNumber,
+                        outbox.get(sequenceNumber))
+                .encode();
     }
 
-    byte[] control(int kind) {
-        return new SessionFrame(kind, lastReceived, outbox.first(), 0, new byte[0]).bytes();
+    byte[] controlFrame(int frameType) {
+        return new SessionFrame(
+                        frameType, lastReceivedSequence, outbox.firstSequence(), 0, new byte[0])
+                .encode();
     }
 
     /// Stops retransmitting the messages sent so far.
-    void withdraw() {
-        outbox.removeBefore(outbox.end());
+    void cancelRetransmissions() {
+        outbox.removeBefore(outbox.endSequence());
     }
 
-    boolean isNew(SessionFrame frame) {
-        return frame.kind() == SessionFrame.DATA
-                && frame.number() > lastReceived
-                && !outOfOrder.contains(frame.number());
+    boolean isNewMessage(SessionFrame frame) {
+        return frame.frameType() == SessionFrame.DATA_FRAME
+                && frame.sequenceNumber() > lastReceivedSequence
+                && !outOfOrderSequences.contains(frame.sequenceNumber());
     }
 
     boolean followsGap(SessionFrame frame) {
-        return frame.number() > Math.max(lastReceived + 1, frame.first());
+        return frame.sequenceNumber()
+                > Math.max(lastReceivedSequence + 1, frame.oldestRetainedSequence());
     }
 
     /// Records a frame, and its message as delivered.
     ///
     /// @return whether a separate acknowledgement is due
-    boolean accept(SessionFrame frame) {
-        outbox.removeBefore(frame.acknowledged() + 1);
-        lastReceived = Math.max(lastReceived, frame.first() - 1);
-        outOfOrder.add(frame.number());
-        while (!outOfOrder.isEmpty() && outOfOrder.first() <= lastReceived + 1) {
-            lastReceived = Math.max(lastReceived, outOfOrder.removeFirst());
+    boolean recordReceived(SessionFrame frame) {
+        outbox.removeBefore(frame.lastAckedSequence() + 1);
+        lastReceivedSequence = Math.max(lastReceivedSequence, frame.oldestRetainedSequence() - 1);
+        outOfOrderSequences.add(frame.sequenceNumber());
+        while (!outOfOrderSequences.isEmpty()
+                && outOfOrderSequences.first() <= lastReceivedSequence + 1) {
+            lastReceivedSequence =
+                    Math.max(lastReceivedSequence, outOfOrderSequences.removeFirst());
         }
-        return frame.kind() == SessionFrame.POLL
-                || frame.number() - frame.first() >= ACKNOWLEDGE_AFTER;
+        return frame.frameType() == SessionFrame.POLL_FRAME
+                || frame.sequenceNumber() - frame.oldestRetainedSequence()
+                        >= UNACKED_MESSAGES_BEFORE_ACK;
     }
 
     void write(ByteWriter out) {
-        out.putNumber(outbox.first() - 1).putNumber(outbox.end() - outbox.first());
+        out.putVarLong(outbox.firstSequence() - 1)
+                .putVarLong(outbox.endSequence() - outbox.firstSequence());
         outbox.messages().forEach(out::putBytes);
-        out.putNumber(lastReceived).putNumber(outOfOrder.size());
-        outOfOrder.forEach(out::putNumber);
+        out.putVarLong(lastReceivedSequence).putVarLong(outOfOrderSequences.size());
+        outOfOrderSequences.forEach(out::putVarLong);
     }
 
     static SessionChannel read(ByteReader in) throws IOException {
-        var channel = new SessionChannel(in.readNumber());
-        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+        var channel = new SessionChannel(in.readVarLong());
+        for (int remainingCount = in.readVarInt(); remainingCount > 0; remainingCount--) {
             channel.outbox.add(in.readBytes());
         }
-        channel.lastReceived = in.readNumber();
-        for (int remaining = in.readInt(); remaining > 0; remaining--) {
-            channel.outOfOrder.add(in.readNumber());
+        channel.lastReceivedSequence = in.readVarLong();
+        for (int remainingCount = in.readVarInt(); remainingCount > 0; remainingCount--) {
+            channel.outOfOrderSequences.add(in.readVarLong());
         }
         return channel;
     }

@@ -21,32 +21,32 @@ public enum SessionEnvelope {
     /// No generated message starts with these bytes. The ordinal follows; journals store it.
     private static final int MAGIC = 0xFFFF_FF45;
 
-    private static final int LENGTH = Integer.BYTES + 1;
-    private static final SessionEnvelope[] ALL = values();
+    private static final int HEADER_BYTES = Integer.BYTES + 1;
+    private static final SessionEnvelope[] ALL_ENVELOPES = values();
 
     /// Returns the header of a frame, or null if it has none.
-    public static @Nullable SessionEnvelope of(byte[] frame) {
-        if (frame.length < LENGTH || ByteBuffer.wrap(frame).getInt() != MAGIC) {
+    public static @Nullable SessionEnvelope parseHeader(byte[] frame) {
+        if (frame.length < HEADER_BYTES || ByteBuffer.wrap(frame).getInt() != MAGIC) {
             return null;
         }
-        int kind = frame[Integer.BYTES] & 0xFF;
-        return kind < ALL.length ? ALL[kind] : null;
+        int envelopeOrdinal = frame[Integer.BYTES] & 0xFF;
+        return envelopeOrdinal < ALL_ENVELOPES.length ? ALL_ENVELOPES[envelopeOrdinal] : null;
     }
 
-    static byte[] content(byte[] frame) {
-        return Arrays.copyOfRange(frame, LENGTH, frame.length);
+    static byte[] payloadOf(byte[] frame) {
+        return Arrays.copyOfRange(frame, HEADER_BYTES, frame.length);
     }
 
-    public byte[] bytes() {
+    public byte[] emptyFrame() {
         return wrap(new byte[0]);
     }
 
     @SuppressWarnings("EnumOrdinal")
-    byte[] wrap(byte[] content) {
-        return ByteBuffer.allocate(LENGTH + content.length)
+    byte[] wrap(byte[] payload) {
+        return ByteBuffer.allocate(HEADER_BYTES + payload.length)
                 .putInt(MAGIC)
                 .put((byte) ordinal())
-                .put(content)
+                .put(payload)
                 .array();
     }
 }

@@ -10,17 +10,22 @@ import java.nio.ByteBuffer;
 
 /// A frame between a client session and a server that the runtime interprets itself.
 ///
-/// @param acknowledged the sender has received all messages up to this number
-/// @param first the sender will not retransmit messages below this number
-/// @param number the number of the message, in a [#DATA] frame
+/// @param lastAckedSequence the sender has received all messages up to this number
+/// @param oldestRetainedSequence the sender will not retransmit messages below this number
+/// @param sequenceNumber the number of the message, in a [#DATA_FRAME] frame
 @SuppressWarnings("ArrayRecordComponent")
-record SessionFrame(int kind, long acknowledged, long first, long number, byte[] message) {
+record SessionFrame(
+        int frameType,
+        long lastAckedSequence,
+        long oldestRetainedSequence,
+        long sequenceNumber,
+        byte[] message) {
 
-    static final int DATA = 0;
-    static final int ACK = 1;
+    static final int DATA_FRAME = 0;
+    static final int ACK_FRAME = 1;
 
     /// Requests an acknowledgement and all unacknowledged messages.
-    static final int POLL = 2;
+    static final int POLL_FRAME = 2;
 
     /// No generated message starts with these bytes.
     private static final int MAGIC = 0xFFFF_FF53;
@@ -31,10 +36,10 @@ record SessionFrame(int kind, long acknowledged, long first, long number, byte[]
         try {
             return in.readFixedInt() == MAGIC
                     ? new SessionFrame(
-                            in.read(),
-                            in.readNumber(),
-                            in.readNumber(),
-                            in.readNumber(),
+                            in.readUnsignedByte(),
+                            in.readVarLong(),
+                            in.readVarLong(),
+                            in.readVarLong(),
                             in.readBytes())
                     : null;
         } catch (IOException _) {
@@ -42,13 +47,13 @@ record SessionFrame(int kind, long acknowledged, long first, long number, byte[]
         }
     }
 
-    byte[] bytes() {
+    byte[] encode() {
         return new ByteWriter(message.length + 40)
                 .putInt(MAGIC)
-                .put(kind)
-                .putNumber(acknowledged)
-                .putNumber(first)
-                .putNumber(number)
+                .put(frameType)
+                .putVarLong(lastAckedSequence)
+                .putVarLong(oldestRetainedSequence)
+                .putVarLong(sequenceNumber)
                 .putBytes(message)
                 .finish();
     }

@@ -27,14 +27,14 @@ import java.util.function.Supplier;
 public final class SessionHost implements Host {
 
     /// Distinguishes its snapshots from those written before sessions existed.
-    private static final long MAGIC = 0x4957_5345_5353_0001L;
+    private static final long SNAPSHOT_MAGIC = 0x4957_5345_5353_0001L;
 
-    private static final int REGISTERED = 1;
-    private static final int LEGACY = 2;
+    private static final int REGISTERED_CLIENT = 1;
+    private static final int LEGACY_CLIENT = 2;
 
     private final HostSetup setup;
-    private final Host host;
-    private final Map<HostName, SessionChannel> sessions = new TreeMap<>();
+    private final Host innerHost;
+    private final Map<HostName, SessionChannel> channelsByClient = new TreeMap<>();
 
     /// The clients whose registration is current.
     private final Set<HostName> registeredClients = new TreeSet<>();
@@ -43,21 +43,21 @@ public final class SessionHost implements Host {
     private final Set<HostName> legacyClients = new TreeSet<>();
 
     private @Nullable StepListener listener;
-    private List<Sent> outgoing = new ArrayList<>();
+    private List<Sent> outgoingMessages = new ArrayList<>();
 
     /// The number of messages ever sent to clients. New channels count on from it.
-    private long replies;
+    private long replyCount;
 
-    public SessionHost(HostSetup setup, Host host) {
+    public SessionHost(HostSetup setup, Host innerHost) {
         this.setup = setup;
-        this.host = host;
+        this.innerHost = innerHost;
         collectOutput();
     }
 
-    public static SessionHost restore(HostSetup setup, byte[] state) throws IOException {
-        var in = new ByteReader(ByteBuffer.wrap(state));
-        boolean hasSessions = state.length > Long.BYTES && in.readLong() == MAGIC;
-        var wrappedState = hasSessions ? in.readBytes() : state;
+    public static SessionHost restore(HostSetup setup, byte[] snapshotBytes) throws IOException {
+        var in = new ByteReader(ByteBuffer.wrap(snapshotBytes));
+        boolean hasSessions = snapshotBytes.length > Long.BYTES && in.readLong() == SNAPSHOT_MAGIC;
+        var wrappedState = hasSessions ? in.readBytes() : snapshotBytes;
         var restoredHost =
                 new SessionHost(
                         setup,
@@ -68,207 +68,216 @@ public final class SessionHost implements Host {
                                         setup.parameters(),
                                         wrappedState));
         if (hasSessions) {
-            var table = new ByteReader(ByteBuffer.wrap(in.readBytes()));
-            restoredHost.replies = table.readNumber();
-            while (table.hasMore()) {
-                var client = table.readName();
-                int kind = table.read();
-                if (kind != 0) {
-                    (kind == REGISTERED
+            var sessionTableReader = new ByteReader(ByteBuffer.wrap(in.readBytes()));
+            restoredHost.replyCount = sessionTableReader.readVarLong();
+            while (sessionTableReader.hasMore()) {
+                var client = sessionTableReader.readHostName();
+                int clientType = sessionTableReader.readUnsignedByte();
+                if (clientType != 0) {
+                    (clientType == REGISTERED_CLIENT
                                     ? restoredHost.registeredClients
                                     : restoredHost.legacyClients)
                             .add(client);
                 }
-                restoredHost.sessions.put(client, SessionChannel.read(table));
+                restoredHost.channelsByClient.put(client, SessionChannel.read(sessionTableReader));
             }
         }
         return restoredHost;
     }
 
-    private int kind(HostName client) {
+    private int clientTypeOf(HostName client) {
         if (registeredClients.contains(client)) {
-            return REGISTERED;
+            return REGISTERED_CLIENT;
         }
-        return legacyClients.contains(client) ? LEGACY : 0;
+        return legacyClients.contains(client) ? LEGACY_CLIENT : 0;
     }
 
-    public Host inner() {
-        return host;
+    public Host innerHost() {
+        return innerHost;
     }
 
     public Set<HostName> clients() {
-        return sessions.keySet();
+        return channelsByClient.keySet();
     }
 
     @Override
-    public Reception receive(HostName source, byte[] message, long now) {
+    public Reception receive(HostName source, byte[] message, long nowMillis) {
         if (setup.hosts().contains(source)) {
-            return deliver(source, message, now);
+            return deliver(source, message, nowMillis);
         }
-        return switch (SessionEnvelope.of(message)) {
-            case null -> receiveLegacy(source, message, now);
-            case OPEN -> open(source);
-            case MESSAGE -> receiveMessage(source, SessionEnvelope.content(message), now);
-            case END -> end(source, now);
+        return switch (SessionEnvelope.parseHeader(message)) {
+            case null -> receiveLegacy(source, message, nowMillis);
+            case OPEN -> openSession(source);
+            case MESSAGE -> receiveMessage(source, SessionEnvelope.payloadOf(message), nowMillis);
+            case END -> endSession(source, nowMillis);
             case OPENED, EXPIRED -> Reception.MALFORMED;
         };
     }
 
-    private Reception receiveLegacy(HostName client, byte[] message, long now) {
-        var reception = host.receive(client, message, now);
+    private Reception receiveLegacy(HostName client, byte[] message, long nowMillis) {
+        var reception = innerHost.receive(client, message, nowMillis);
         if (reception == Reception.TAKEN
                 && !setup.code().toleratesDuplicates()
                 && !registeredClients.contains(client)) {
             legacyClients.add(client);
-            var _ = channel(client);
+            var _ = channelTo(client);
         }
         collectOutput();
         return reception;
     }
 
-    private Reception open(HostName client) {
+    private Reception openSession(HostName client) {
         legacyClients.remove(client);
         registeredClients.add(client);
-        var _ = channel(client);
-        outgoing.add(new Sent(client, SessionEnvelope.OPENED.bytes()));
+        var _ = channelTo(client);
+        outgoingMessages.add(new Sent(client, SessionEnvelope.OPENED.emptyFrame()));
         return Reception.TAKEN;
     }
 
-    private Reception receiveMessage(HostName client, byte[] content, long now) {
+    private Reception receiveMessage(HostName client, byte[] payload, long nowMillis) {
         if (!registeredClients.contains(client)) {
-            outgoing.add(new Sent(client, SessionEnvelope.EXPIRED.bytes()));
+            outgoingMessages.add(new Sent(client, SessionEnvelope.EXPIRED.emptyFrame()));
             return Reception.TAKEN;
         }
-        if (content.length == 0) {
+        if (payload.length == 0) {
             return Reception.TAKEN;
         }
         if (setup.code().toleratesDuplicates()) {
-            return deliver(client, content, now);
+            return deliver(client, payload, nowMillis);
         }
-        var frame = SessionFrame.read(content);
-        return frame == null ? Reception.MALFORMED : receiveFrame(client, frame, now);
+        var frame = SessionFrame.read(payload);
+        return frame == null ? Reception.MALFORMED : receiveFrame(client, frame, nowMillis);
     }
 
-    private Reception deliverNumbered(HostName client, SessionFrame frame, long now) {
+    private Reception deliverSequencedMessage(HostName client, SessionFrame frame, long nowMillis) {
         if (listener != null) {
-            listener.delivering(frame.number());
+            listener.delivering(frame.sequenceNumber());
         }
-        var reception = host.receive(client, frame.message(), now);
+        var reception = innerHost.receive(client, frame.message(), nowMillis);
         if (listener != null) {
             listener.delivering(0);
         }
         return reception;
     }
 
-    private Reception deliver(HostName source, byte[] message, long now) {
-        var reception = host.receive(source, message, now);
+    private Reception deliver(HostName source, byte[] message, long nowMillis) {
+        var reception = innerHost.receive(source, message, nowMillis);
         collectOutput();
         return reception;
     }
 
-    private Reception receiveFrame(HostName client, SessionFrame frame, long now) {
-        var channel = channel(client);
-        if (channel.isNew(frame)) {
+    private Reception receiveFrame(HostName client, SessionFrame frame, long nowMillis) {
+        var channel = channelTo(client);
+        if (channel.isNewMessage(frame)) {
             var reception =
                     setup.code().ordered() && channel.followsGap(frame)
                             ? Reception.SKIPPED
-                            : deliverNumbered(client, frame, now);
+                            : deliverSequencedMessage(client, frame, nowMillis);
             if (reception != Reception.TAKEN) {
                 return reception;
             }
         }
 
-        if (channel.accept(frame)) {
-            outgoing.add(new Sent(client, channel.control(SessionFrame.ACK)));
+        if (channel.recordReceived(frame)) {
+            outgoingMessages.add(new Sent(client, channel.controlFrame(SessionFrame.ACK_FRAME)));
         }
-        if (frame.kind() == SessionFrame.POLL) {
-            channel.retransmit(bytes -> outgoing.add(new Sent(client, bytes)));
+        if (frame.frameType() == SessionFrame.POLL_FRAME) {
+            channel.retransmit(frameBytes -> outgoingMessages.add(new Sent(client, frameBytes)));
         }
         collectOutput();
         return Reception.TAKEN;
     }
 
-    private Reception end(HostName client, long now) {
+    private Reception endSession(HostName client, long nowMillis) {
         if (!registeredClients.contains(client)) {
             legacyClients.remove(client);
-            sessions.remove(client);
+            channelsByClient.remove(client);
             return Reception.TAKEN;
         }
-        var farewell = setup.code().session(client, setup.hosts(), setup.parameters()).farewell();
-        var reception = farewell.isEmpty() ? Reception.TAKEN : deliver(client, farewell.get(), now);
+        var sessionEndMessage =
+                setup.code().session(client, setup.hosts(), setup.parameters()).farewell();
+        var reception =
+                sessionEndMessage.isEmpty()
+                        ? Reception.TAKEN
+                        : deliver(client, sessionEndMessage.get(), nowMillis);
         if (reception == Reception.TAKEN) {
-            sessions.remove(client);
+            channelsByClient.remove(client);
             registeredClients.remove(client);
         }
         return reception;
     }
 
-    private SessionChannel channel(HostName client) {
-        return sessions.computeIfAbsent(client, _ -> new SessionChannel(replies));
+    private SessionChannel channelTo(HostName client) {
+        return channelsByClient.computeIfAbsent(client, _ -> new SessionChannel(replyCount));
     }
 
     /// Moves the messages that the wrapped host has sent to the outgoing queue, and adds
     /// sequence numbers to those for clients. Must run after every step, so that the numbers
     /// do not depend on when [#drain] is called, which differs during journal replay.
     private void collectOutput() {
-        for (var sent : host.drain()) {
+        for (var sentMessage : innerHost.drain()) {
             if (setup.code().toleratesDuplicates()
-                    || setup.hosts().contains(sent.to())
-                    || legacyClients.contains(sent.to())) {
-                outgoing.add(sent);
+                    || setup.hosts().contains(sentMessage.to())
+                    || legacyClients.contains(sentMessage.to())) {
+                outgoingMessages.add(sentMessage);
             } else {
-                outgoing.add(new Sent(sent.to(), channel(sent.to()).send(sent.message())));
-                replies++;
+                outgoingMessages.add(
+                        new Sent(
+                                sentMessage.to(),
+                                channelTo(sentMessage.to())
+                                        .enqueueAndEncode(sentMessage.message())));
+                replyCount++;
             }
         }
     }
 
     @Override
-    public boolean act(long now) {
-        boolean tookStep = host.act(now);
+    public boolean act(long nowMillis) {
+        boolean tookStep = innerHost.act(nowMillis);
         collectOutput();
         return tookStep;
     }
 
     @Override
     public List<Sent> drain() {
-        var messages = outgoing;
-        outgoing = new ArrayList<>();
+        var messages = outgoingMessages;
+        outgoingMessages = new ArrayList<>();
         return messages;
     }
 
     @Override
     public Supplier<byte[]> state() {
-        var out = new ByteWriter(64).putNumber(replies);
-        sessions.forEach((client, channel) -> channel.write(out.putName(client).put(kind(client))));
-        var table = out.finish();
-        var wrappedState = host.state();
+        var out = new ByteWriter(64).putVarLong(replyCount);
+        channelsByClient.forEach((client, channel) ->
+                channel.write(out.putHostName(client).put(clientTypeOf(client))));
+        var sessionTableBytes = out.finish();
+        var wrappedState = innerHost.state();
         return () ->
                 new ByteWriter(64)
-                        .putLong(MAGIC)
+                        .putLong(SNAPSHOT_MAGIC)
                         .putBytes(wrappedState.get())
-                        .putBytes(table)
+                        .putBytes(sessionTableBytes)
                         .finish();
     }
 
     @Override
     public void watch(StepListener listener) {
         this.listener = listener;
-        host.watch(listener);
+        innerHost.watch(listener);
     }
 
     @Override
     public Map<String, String> fields() {
-        return host.fields();
+        return innerHost.fields();
     }
 
     @Override
     public Optional<String> stateMachine() {
-        return host.stateMachine();
+        return innerHost.stateMachine();
     }
 
     @Override
     public Optional<ReplicaView> replicaView() {
-        return host.replicaView();
+        return innerHost.replicaView();
     }
 }

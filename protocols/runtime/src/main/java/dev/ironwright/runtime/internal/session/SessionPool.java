@@ -23,12 +23,12 @@ import java.util.Optional;
 public final class SessionPool implements ServerConnections.Listener {
 
     /// The base-2 logarithm of the request numbers that a session may use per millisecond.
-    private static final int NUMBERS_PER_MILLI_BITS = 12;
+    private static final int LOG2_REQUESTS_PER_MILLI = 12;
 
-    private final HostCode code;
+    private final HostCode hostCode;
     private final ClusterConfiguration configuration;
     private final ServerConnections connections;
-    private final Runnable onAvailable;
+    private final Runnable onSessionAvailable;
 
     /// Indexed by session number; null once the session has ended.
     private final List<@Nullable RequestTracker> trackers = new ArrayList<>();
@@ -37,29 +37,29 @@ public final class SessionPool implements ServerConnections.Listener {
     private final Deque<RequestTracker> idleTrackers = new ArrayDeque<>();
 
     private @Nullable ClientSession abandonedSession;
-    private int openSessions;
+    private int openSessionCount;
 
     /// Added to the clock's request numbers after a server has rejected them as too old.
-    private long numberOffset;
+    private long requestNumberOffset;
 
-    /// @param onAvailable called when another request may be able to start
+    /// @param onSessionAvailable called when another request may be able to start
     public SessionPool(
-            HostCode code,
+            HostCode hostCode,
             ClusterConfiguration configuration,
             ServerConnections connections,
-            Runnable onAvailable) {
-        this.code = code;
+            Runnable onSessionAvailable) {
+        this.hostCode = hostCode;
         this.configuration = configuration;
         this.connections = connections;
-        this.onAvailable = onAvailable;
+        this.onSessionAvailable = onSessionAvailable;
     }
 
     public ServerConnections connections() {
         return connections;
     }
 
-    public int inFlight() {
-        return openSessions - idleTrackers.size();
+    public int inFlightCount() {
+        return openSessionCount - idleTrackers.size();
     }
 
     public boolean isExhausted() {
@@ -69,33 +69,35 @@ public final class SessionPool implements ServerConnections.Listener {
     /// Starts a request. The pool must not be exhausted.
     public void startRequest(PendingRequest pendingRequest) {
         var tracker = idleTrackers.isEmpty() ? openSession() : idleTrackers.removeLast();
-        if (code.boundsSessions()) {
+        if (hostCode.boundsSessions()) {
             // An idle session may have been evicted. A recent number is admitted again.
-            tracker.renumber(firstNumber(), 1000L << NUMBERS_PER_MILLI_BITS);
+            tracker.raiseRequestNumbers(firstRequestNumber(), 1000L << LOG2_REQUESTS_PER_MILLI);
         }
-        if (!tracker.start(pendingRequest, System.nanoTime())) {
+        if (!tracker.startRequest(pendingRequest, System.nanoTime())) {
             idleTrackers.add(tracker);
         }
     }
 
-    private long firstNumber() {
-        return (System.currentTimeMillis() << NUMBERS_PER_MILLI_BITS) + numberOffset;
+    private long firstRequestNumber() {
+        return (System.currentTimeMillis() << LOG2_REQUESTS_PER_MILLI) + requestNumberOffset;
     }
 
     private RequestTracker openSession() {
-        var name = connections.session(trackers.size());
+        var sessionName = connections.session(trackers.size());
         var session =
-                ClientSession.open(code, name, configuration.servers(), configuration.parameters());
-        session.startAfter(firstNumber());
+                ClientSession.open(
+                        hostCode, sessionName, configuration.servers(), configuration.parameters());
+        session.startAfter(firstRequestNumber());
         if (abandonedSession != null) {
             session.replace(abandonedSession);
             abandonedSession = null;
         }
         var tracker =
                 new RequestTracker(
-                        session, sent -> connections.send(name, sent.to(), sent.message()));
+                        session,
+                        message -> connections.send(sessionName, message.to(), message.message()));
         trackers.add(tracker);
-        openSessions++;
+        openSessionCount++;
         return tracker;
     }
 
@@ -106,86 +108,93 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     public Optional<HostName> leader() {
-        return openTrackers().stream().flatMap(each -> each.leader().stream()).findFirst();
+        return openTrackers().stream()
+                .flatMap(openTracker -> openTracker.leader().stream())
+                .findFirst();
     }
 
     /// Retransmits late requests and ends the sessions of abandoned ones.
-    public void tick(long now) {
+    public void tick(long nowNanos) {
         for (var tracker : openTrackers()) {
-            if (tracker.isAbandoned()) {
+            if (tracker.isRequestAbandoned()) {
                 abandonedSession = tracker.session();
-                end(tracker);
+                endSession(tracker);
             } else {
-                tracker.tick(now);
+                tracker.retransmitIfOverdue(nowNanos);
             }
         }
     }
 
-    private void end(RequestTracker tracker) {
-        int number = trackers.indexOf(tracker);
-        trackers.set(number, null);
+    private void endSession(RequestTracker tracker) {
+        int sessionIndex = trackers.indexOf(tracker);
+        trackers.set(sessionIndex, null);
         idleTrackers.remove(tracker);
-        openSessions--;
-        if (code.expiresSessions()) {
-            for (var server : tracker.contacted()) {
-                connections.send(connections.session(number), server, SessionEnvelope.END.bytes());
+        openSessionCount--;
+        if (hostCode.expiresSessions()) {
+            for (var server : tracker.contactedServers()) {
+                connections.send(
+                        connections.session(sessionIndex),
+                        server,
+                        SessionEnvelope.END.emptyFrame());
             }
         }
     }
 
     public void close() {
         var endedTrackers = openTrackers();
-        endedTrackers.forEach(this::end);
-        endedTrackers.forEach(each -> each.fail(new IllegalStateException("the client is closed")));
+        endedTrackers.forEach(this::endSession);
+        endedTrackers.forEach(openTracker ->
+                openTracker.failRequest(new IllegalStateException("the client is closed")));
         connections.retire();
     }
 
     @Override
     public void connected(HostName server) {
-        if (code.expiresSessions()) {
+        if (hostCode.expiresSessions()) {
             // Idle sessions with this server may have expired, which would fail their next
             // requests.
             idleTrackers.stream()
-                    .filter(each -> each.contacted().contains(server))
+                    .filter(openTracker -> openTracker.contactedServers().contains(server))
                     .toList()
-                    .forEach(this::end);
+                    .forEach(this::endSession);
         }
-        openTrackers().forEach(tracker -> tracker.connected(server));
-        onAvailable.run();
+        openTrackers().forEach(tracker -> tracker.onConnected(server));
+        onSessionAvailable.run();
     }
 
     @Override
     public void disconnected(HostName server) {
-        long now = System.nanoTime();
-        openTrackers().forEach(tracker -> tracker.disconnected(server, now));
+        long nowNanos = System.nanoTime();
+        openTrackers().forEach(tracker -> tracker.onDisconnected(server, nowNanos));
     }
 
     @Override
     public boolean received(HostName server, HostName session, byte[] message) {
-        int number = connections.number(session);
-        var tracker = number < trackers.size() ? trackers.get(number) : null;
+        int sessionIndex = connections.number(session);
+        var tracker = sessionIndex < trackers.size() ? trackers.get(sessionIndex) : null;
         if (tracker == null) {
             // Late replies must not silence a server that other sessions depend on.
-            return number < trackers.size();
+            return sessionIndex < trackers.size();
         }
         try {
-            return deliver(tracker, server, message);
+            return deliverReply(tracker, server, message);
         } catch (SessionExpiredException e) {
-            numberOffset += Math.max(0, e.floor() - firstNumber());
-            end(tracker);
-            tracker.fail(e);
-            onAvailable.run();
+            requestNumberOffset += Math.max(0, e.floor() - firstRequestNumber());
+            endSession(tracker);
+            tracker.failRequest(e);
+            onSessionAvailable.run();
             return true;
         }
     }
 
-    private boolean deliver(RequestTracker tracker, HostName server, byte[] message) {
-        var completion = tracker.receive(server, message);
-        if (completion != null) {
+    private boolean deliverReply(RequestTracker tracker, HostName server, byte[] message) {
+        var completionTask = tracker.receive(server, message);
+        if (completionTask != null) {
             idleTrackers.add(tracker);
-            onAvailable.run();
-            completion.run();
+            onSessionAvailable.run();
+            completionTask.run();
         }
-        return (completion != null && !tracker.isRedundant(server)) || !tracker.takesFirstAnswer();
+        return (completionTask != null && !tracker.isReplyRedundant(server))
+                || !tracker.completesOnFirstReply();
     }
 }

@@ -17,27 +17,27 @@ import java.util.function.Consumer;
 /// As a [Consumer] it logs warnings. Thread-safe.
 public final class ServerLog implements Consumer<String> {
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
-    private static final Duration REPEAT_AFTER = Duration.ofMinutes(1);
-    private static final int RECENT_WARNINGS = 100;
+    private static final Duration WARNING_REPEAT_INTERVAL = Duration.ofMinutes(1);
+    private static final int MAX_RECENT_WARNINGS = 100;
 
-    private final HostName self;
+    private final HostName serverName;
     private final InstantSource clock;
-    private final Consumer<String> lines;
-    private final SequencedMap<String, Instant> recentMessages = new LinkedHashMap<>();
+    private final Consumer<String> lineSink;
+    private final SequencedMap<String, Instant> recentWarningTimes = new LinkedHashMap<>();
 
-    public ServerLog(HostName self, InstantSource clock, Consumer<String> lines) {
-        this.self = self;
+    public ServerLog(HostName serverName, InstantSource clock, Consumer<String> lineSink) {
+        this.serverName = serverName;
         this.clock = clock;
-        this.lines = lines;
+        this.lineSink = lineSink;
     }
 
-    /// Logs a normal event if `reports` is a log. Other consumers receive only warnings.
-    public static void info(Consumer<String> reports, String message) {
-        if (reports instanceof ServerLog log) {
-            log.write("INFO", message);
+    /// Logs a normal event if `logSink` is a log. Other consumers receive only warnings.
+    public static void info(Consumer<String> logSink, String message) {
+        if (logSink instanceof ServerLog log) {
+            log.writeLine("INFO", message);
         }
     }
 
@@ -45,23 +45,31 @@ public final class ServerLog implements Consumer<String> {
     @Override
     public synchronized void accept(String message) {
         var now = clock.instant();
-        var last = recentMessages.get(message);
-        if (last == null || Duration.between(last, now).abs().compareTo(REPEAT_AFTER) >= 0) {
-            recentMessages.putLast(message, now);
-            if (recentMessages.size() > RECENT_WARNINGS) {
-                recentMessages.pollFirstEntry();
+        var lastLoggedAt = recentWarningTimes.get(message);
+        if (lastLoggedAt == null
+                || Duration.between(lastLoggedAt, now).abs().compareTo(WARNING_REPEAT_INTERVAL)
+                        >= 0) {
+            recentWarningTimes.putLast(message, now);
+            if (recentWarningTimes.size() > MAX_RECENT_WARNINGS) {
+                recentWarningTimes.pollFirstEntry();
             }
-            write("WARN", message);
+            writeLine("WARN", message);
         }
     }
 
     public void error(String message) {
-        write("ERROR", message);
+        writeLine("ERROR", message);
     }
 
-    private void write(String level, String message) {
+    private void writeLine(String logLevel, String message) {
         // Messages can quote a peer, which must not be able to forge lines.
-        var text = message.replaceAll("\\R|\\p{Cc}", " ");
-        lines.accept("%s %-5s %s %s".formatted(TIME.format(clock.instant()), level, self, text));
+        var sanitizedMessage = message.replaceAll("\\R|\\p{Cc}", " ");
+        lineSink.accept(
+                "%s %-5s %s %s"
+                        .formatted(
+                                TIMESTAMP_FORMAT.format(clock.instant()),
+                                logLevel,
+                                serverName,
+                                sanitizedMessage));
     }
 }

@@ -39,7 +39,7 @@ class HelloPropertiesTest {
 
     private static Hello read(byte[] frame) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(frame));
-        var _ = in.read();
+        var _ = in.readUnsignedByte();
         return Hello.read(in);
     }
 
@@ -49,14 +49,14 @@ class HelloPropertiesTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var hello = hello(random);
-            var frame = hello.write();
+            var frame = hello.encode();
             assertEquals(hello, read(frame), "seed " + seed);
             var truncated = Arrays.copyOf(frame, random.nextInt(frame.length));
             assertThrows(IOException.class, () -> read(truncated), "seed " + seed);
             frame[random.nextInt(frame.length)] = (byte) random.nextInt();
             try {
                 var damaged = read(frame);
-                assertEquals(damaged, read(damaged.write()), "seed " + seed);
+                assertEquals(damaged, read(damaged.encode()), "seed " + seed);
             } catch (IOException _) {
                 rejectedCount++;
             }

@@ -27,10 +27,10 @@ class HostClockTest {
                             timeAfterJump + 2000,
                             START + 3000)) {
                 clock = restarts ? new HostClock() : clock;
-                long jump = clock.elapsed(time, now);
+                long jump = clock.elapsedMillis(time, now);
                 assertTrue(jump >= 0);
                 time += jump;
-                assertEquals(10, clock.elapsed(time, now + 10));
+                assertEquals(10, clock.elapsedMillis(time, now + 10));
                 time += 10;
             }
             // Repeated jumps do not add up, and one of years is not followed.

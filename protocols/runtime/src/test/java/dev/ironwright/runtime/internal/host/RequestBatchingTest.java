@@ -1,6 +1,6 @@
 package dev.ironwright.runtime.internal.host;
 
-import static dev.ironwright.runtime.internal.host.RequestBatching.FULL_BATCH;
+import static dev.ironwright.runtime.internal.host.RequestBatching.FULL_BATCH_PACKETS;
 import static dev.ironwright.runtime.internal.host.RequestBatching.MAX_DELAY_MILLIS;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,20 +13,20 @@ final class RequestBatchingTest {
 
     @Test
     void requestsWaitForTheRoundInFlightUnlessTheyFillABatch() {
-        batching.turnEnded(false, true, 1);
-        batching.turnEnded(true, false, 1);
-        assertEquals(MAX_DELAY_MILLIS, batching.delay(1, 1));
-        assertEquals(0, batching.delay(FULL_BATCH, 1));
-        batching.turnEnded(false, true, 1);
-        assertEquals(0, batching.delay(1, 1));
+        batching.onTurnEnded(false, true, 1);
+        batching.onTurnEnded(true, false, 1);
+        assertEquals(MAX_DELAY_MILLIS, batching.remainingDelayMillis(1, 1));
+        assertEquals(0, batching.remainingDelayMillis(FULL_BATCH_PACKETS, 1));
+        batching.onTurnEnded(false, true, 1);
+        assertEquals(0, batching.remainingDelayMillis(1, 1));
     }
 
     @Test
     void hostThatStopsReplyingDelaysOnlyOneBatch() {
-        batching.turnEnded(false, true, 0);
-        batching.turnEnded(true, false, 0);
-        assertEquals(0, batching.delay(1, MAX_DELAY_MILLIS));
-        batching.turnEnded(true, false, MAX_DELAY_MILLIS);
-        assertEquals(0, batching.delay(1, MAX_DELAY_MILLIS));
+        batching.onTurnEnded(false, true, 0);
+        batching.onTurnEnded(true, false, 0);
+        assertEquals(0, batching.remainingDelayMillis(1, MAX_DELAY_MILLIS));
+        batching.onTurnEnded(true, false, MAX_DELAY_MILLIS);
+        assertEquals(0, batching.remainingDelayMillis(1, MAX_DELAY_MILLIS));
     }
 }

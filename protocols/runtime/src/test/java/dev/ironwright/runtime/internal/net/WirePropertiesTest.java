@@ -35,7 +35,7 @@ class WirePropertiesTest {
     }
 
     @Test
-    void framesSurviveAnySegmentation() throws RefusedException {
+    void framesSurviveAnySegmentation() throws PeerRejectedException {
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var stream = Unpooled.buffer();
@@ -51,8 +51,10 @@ class WirePropertiesTest {
             while (stream.isReadable()) {
                 var segment =
                         stream.readSlice(Math.min(stream.readableBytes(), random.nextInt(bound)));
-                for (var body = reader.next(segment); body != null; body = reader.next(segment)) {
-                    received.add(Map.entry(reader.client(), ByteBuffer.wrap(body)));
+                for (var body = reader.readFrame(segment);
+                        body != null;
+                        body = reader.readFrame(segment)) {
+                    received.add(Map.entry(reader.clientId(), ByteBuffer.wrap(body)));
                 }
             }
             assertEquals(sent, received, "seed " + seed);
@@ -60,43 +62,47 @@ class WirePropertiesTest {
     }
 
     @Test
-    void invalidFrameLengthIsRejectedBeforeTheBodyIsRead() throws RefusedException {
+    void invalidFrameLengthIsRejectedBeforeTheBodyIsRead() throws PeerRejectedException {
         var random = Seeds.random(0);
         for (int round = 0; round < SEEDS; round++) {
             int length = random.nextInt() >> random.nextInt(20);
             var head = Unpooled.buffer().writeInt(length).writeInt(0);
             var reader = new FrameReader(LIMIT);
             if (length < 0 || length > LIMIT) {
-                assertThrows(RefusedException.class, () -> reader.next(head));
+                assertThrows(PeerRejectedException.class, () -> reader.readFrame(head));
             } else if (length > 0) {
-                assertNull(reader.next(head));
+                assertNull(reader.readFrame(head));
             }
         }
     }
 
     @Test
-    void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws RefusedException {
+    void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws PeerRejectedException {
         int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var cluster =
-                    new Greeting.Cluster(
+                    new Greeting.ClusterIdentity(
                             "é=" + seed, "echo", "[replica0]", Map.of("size", "=" + seed));
             var host = new HostName("client", random.nextInt(1 << 30));
             var greeting =
                     new Greeting(
                             cluster,
                             host,
-                            random.nextInt(1, Greeting.MAX_NAMES),
+                            random.nextInt(1, Greeting.MAX_SESSIONS),
                             random.nextLong());
-            var bytes = greeting.bytes();
+            var bytes = greeting.encode();
             assertEquals(greeting, Greeting.read(bytes));
             bytes[random.nextInt(bytes.length)] = (byte) "\n=-9\0é".charAt(random.nextInt(6));
             try {
                 var read = Greeting.read(bytes);
-                assertTrue(read.names() >= 1 && read.names() <= Greeting.MAX_NAMES, "seed " + seed);
-                assertTrue(read.host().index() >= 0 && read.host().index() + read.names() > 0);
-            } catch (RefusedException _) {
+                assertTrue(
+                        read.sessionCount() >= 1 && read.sessionCount() <= Greeting.MAX_SESSIONS,
+                        "seed " + seed);
+                assertTrue(
+                        read.sender().index() >= 0
+                                && read.sender().index() + read.sessionCount() > 0);
+            } catch (PeerRejectedException _) {
                 rejectedCount++;
             }
         }
@@ -106,9 +112,9 @@ class WirePropertiesTest {
     private static List<Object> values(byte[] bytes) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         return List.of(
-                in.readNumber(),
+                in.readVarLong(),
                 ByteBuffer.wrap(in.readBytes()),
-                in.readName(),
+                in.readHostName(),
                 in.readFixedInt(),
                 in.readLong());
     }
@@ -122,9 +128,9 @@ class WirePropertiesTest {
             var name = new HostName("rôle", random.nextInt(Integer.MAX_VALUE));
             var bytes =
                     new ByteWriter(0)
-                            .putNumber(number)
+                            .putVarLong(number)
                             .putBytes(content)
-                            .putName(name)
+                            .putHostName(name)
                             .putInt(-seed)
                             .putLong(~number)
                             .finish();

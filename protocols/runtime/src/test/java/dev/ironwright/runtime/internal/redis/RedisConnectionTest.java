@@ -149,7 +149,7 @@ final class RedisConnectionTest {
             var line = Unpooled.buffer();
             random.ints(round % 9, 0, 7).forEach(i -> line.writeByte("\"'\\xf \r".charAt(i)));
             try {
-                new RedisParser().next(line.writeByte('\n'));
+                new RedisParser().nextCommand(line.writeByte('\n'));
                 assertFalse(line.isReadable());
             } catch (ProtocolException e) {
                 assertEquals("unbalanced quotes in request", e.getMessage());

@@ -27,104 +27,114 @@ public final class ExactCallRewriter {
     private ExactCallRewriter() {}
 
     /// Returns an emitter for the checked call, or empty if the call needs no replacement.
-    public static Optional<Consumer<CodeBuilder>> of(InvokeInstruction call) {
-        var owner = call.owner().asSymbol();
+    public static Optional<Consumer<CodeBuilder>> exactCallEmitter(InvokeInstruction call) {
+        var ownerClass = call.owner().asSymbol();
         var isStatic = call.opcode() == Opcode.INVOKESTATIC;
-        return exactReplacement(owner, call.name().stringValue(), call.typeSymbol())
-                .map(it -> {
-                    var type =
+        return exactReplacement(ownerClass, call.name().stringValue(), call.typeSymbol())
+                .map(replacement -> {
+                    var methodType =
                             isStatic
                                     ? call.typeSymbol()
-                                    : withReceiverParameter(owner, call.typeSymbol());
-                    return to -> to.invokestatic(owner(it), it.name(), type);
+                                    : withReceiverParameter(ownerClass, call.typeSymbol());
+                    return codeBuilder ->
+                            codeBuilder.invokestatic(
+                                    ownerClassOf(replacement), replacement.name(), methodType);
                 });
     }
 
-    /// Like [#of(InvokeInstruction)], for a method reference such as `Integer::sum`.
-    public static Optional<Consumer<CodeBuilder>> of(InvokeDynamicInstruction call) {
-        boolean narrowsReceiver =
+    /// Like [#exactCallEmitter(InvokeInstruction)], for a method reference such as `Integer::sum`.
+    public static Optional<Consumer<CodeBuilder>> exactCallEmitter(InvokeDynamicInstruction call) {
+        boolean narrowsCapturedReceiver =
                 call.typeSymbol().parameterCount() == 1
                         && call.bootstrapArgs().stream()
-                                .anyMatch(it ->
-                                        it instanceof DirectMethodHandleDesc method
-                                                && isCall(method)
+                                .anyMatch(bootstrapArgument ->
+                                        bootstrapArgument instanceof DirectMethodHandleDesc method
+                                                && isMethodHandleCall(method)
                                                 && isNarrowingConversion(
                                                         method.owner(), method.methodName()));
         // A captured receiver must have exactly the parameter type of the replacement.
-        var type =
-                narrowsReceiver
+        var methodType =
+                narrowsCapturedReceiver
                         ? call.typeSymbol().changeParameterType(0, ConstantDescs.CD_Number)
                         : call.typeSymbol();
-        return redirect(call, type, ExactCallRewriter::replaceHandle);
+        return remapBootstrapArguments(call, methodType, ExactCallRewriter::replaceHandle);
     }
 
     /// Returns true for `Long.intValue` and the other conversions that can lose high bits.
-    static boolean isNarrowingConversion(ClassDesc owner, String name) {
-        return NarrowingMethods.contains(owner.packageName() + "." + owner.displayName(), name);
+    static boolean isNarrowingConversion(ClassDesc ownerClass, String methodName) {
+        return NarrowingMethods.isNarrowing(
+                ownerClass.packageName() + "." + ownerClass.displayName(), methodName);
     }
 
     /// Returns the call site with its bootstrap arguments mapped, unless none of them changes.
-    static Optional<Consumer<CodeBuilder>> redirect(
-            InvokeDynamicInstruction call, UnaryOperator<ConstantDesc> mapping) {
-        return redirect(call, call.typeSymbol(), mapping);
+    static Optional<Consumer<CodeBuilder>> remapBootstrapArguments(
+            InvokeDynamicInstruction call, UnaryOperator<ConstantDesc> argumentMapper) {
+        return remapBootstrapArguments(call, call.typeSymbol(), argumentMapper);
     }
 
-    private static Optional<Consumer<CodeBuilder>> redirect(
+    private static Optional<Consumer<CodeBuilder>> remapBootstrapArguments(
             InvokeDynamicInstruction call,
-            MethodTypeDesc type,
-            UnaryOperator<ConstantDesc> mapping) {
+            MethodTypeDesc methodType,
+            UnaryOperator<ConstantDesc> argumentMapper) {
         var oldArguments = call.bootstrapArgs();
-        var newArguments = oldArguments.stream().map(mapping).toArray(ConstantDesc[]::new);
+        var newArguments = oldArguments.stream().map(argumentMapper).toArray(ConstantDesc[]::new);
         if (oldArguments.equals(Arrays.asList(newArguments))) {
             return Optional.empty();
         }
-        var site =
+        var callSite =
                 DynamicCallSiteDesc.of(
-                        call.bootstrapMethod(), call.name().stringValue(), type, newArguments);
-        return Optional.of(to -> to.invokedynamic(site));
+                        call.bootstrapMethod(),
+                        call.name().stringValue(),
+                        methodType,
+                        newArguments);
+        return Optional.of(codeBuilder -> codeBuilder.invokedynamic(callSite));
     }
 
     private static ConstantDesc replaceHandle(ConstantDesc argument) {
-        if (argument instanceof DirectMethodHandleDesc method && isCall(method)) {
-            var type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
-            var replacement = exactReplacement(method.owner(), method.methodName(), type);
+        if (argument instanceof DirectMethodHandleDesc method && isMethodHandleCall(method)) {
+            var methodType = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
+            var replacement = exactReplacement(method.owner(), method.methodName(), methodType);
             if (replacement.isPresent()) {
                 return MethodHandleDesc.ofMethod(
                         DirectMethodHandleDesc.Kind.STATIC,
-                        owner(replacement.get()),
+                        ownerClassOf(replacement.get()),
                         replacement.get().name(),
                         method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
-                                ? withReceiverParameter(method.owner(), type)
+                                ? withReceiverParameter(method.owner(), methodType)
                                 : method.invocationType());
             }
         }
         return argument;
     }
 
-    private static boolean isCall(DirectMethodHandleDesc method) {
+    private static boolean isMethodHandleCall(DirectMethodHandleDesc method) {
         return switch (method.kind()) {
             case STATIC, INTERFACE_STATIC, VIRTUAL, INTERFACE_VIRTUAL -> true;
             default -> false;
         };
     }
 
-    private static ClassDesc owner(Replacement method) {
-        return ClassDesc.of(method.owner().getName());
+    private static ClassDesc ownerClassOf(Replacement replacement) {
+        return ClassDesc.of(replacement.owner().getName());
     }
 
     private static Optional<Replacement> exactReplacement(
-            ClassDesc owner, String name, MethodTypeDesc type) {
-        if (isNarrowingConversion(owner, name)) {
-            return Optional.of(new Replacement(Exact.class, name));
+            ClassDesc ownerClass, String methodName, MethodTypeDesc methodType) {
+        if (isNarrowingConversion(ownerClass, methodName)) {
+            return Optional.of(new Replacement(Exact.class, methodName));
         }
-        var isFloatingPoint = type.returnType().descriptorString().matches("[DF]");
-        return OverflowingMethods.replacement(owner.packageName() + "." + owner.displayName(), name)
+        var isFloatingPoint = methodType.returnType().descriptorString().matches("[DF]");
+        return OverflowingMethods.checkedReplacement(
+                        ownerClass.packageName() + "." + ownerClass.displayName(), methodName)
                 .filter(_ -> !isFloatingPoint);
     }
 
-    private static MethodTypeDesc withReceiverParameter(ClassDesc owner, MethodTypeDesc type) {
-        return type.insertParameterTypes(
+    private static MethodTypeDesc withReceiverParameter(
+            ClassDesc ownerClass, MethodTypeDesc methodType) {
+        return methodType.insertParameterTypes(
                 0,
-                owner.packageName().equals("java.util.stream") ? owner : ConstantDescs.CD_Number);
+                ownerClass.packageName().equals("java.util.stream")
+                        ? ownerClass
+                        : ConstantDescs.CD_Number);
     }
 }

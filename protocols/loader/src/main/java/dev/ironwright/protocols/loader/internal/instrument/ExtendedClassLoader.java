@@ -2,7 +2,7 @@ package dev.ironwright.protocols.loader.internal.instrument;
 
 import dev.ironwright.protocols.internal.ModelAssertions;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.loader.ExactArithmetic;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -24,25 +24,28 @@ public final class ExtendedClassLoader extends URLClassLoader {
 
     private final String modelPackage;
 
-    /// @param model the protocol's class as it is loaded now
-    /// @param classes the folder with the other classes, and with their `META-INF/services`
-    public ExtendedClassLoader(Class<?> model, Path classes) throws IOException {
-        super("extended model", new URL[] {classes.toUri().toURL()}, model.getClassLoader());
-        modelPackage = model.getPackageName();
+    /// @param protocolClass the protocol's class as it is loaded now
+    /// @param providerFolder the folder with the other classes, and with their `META-INF/services`
+    public ExtendedClassLoader(Class<?> protocolClass, Path providerFolder) throws IOException {
+        super(
+                "extended model",
+                new URL[] {providerFolder.toUri().toURL()},
+                protocolClass.getClassLoader());
+        modelPackage = protocolClass.getPackageName();
         ModelAssertions.enable(this);
     }
 
     /// Returns the same model, built from the classes of this loader.
-    public Model model(Model originalModel) {
+    public Model reloadModel(Model originalModel) {
         var nestedTypes = Model.parts(originalModel.type()).collect(Collectors.toSet());
-        var unnested =
+        var unnestedTypes =
                 Stream.concat(
                                 originalModel.actions().stream().map(ActionType::record),
                                 originalModel.claims().stream().map(ClaimType::record))
-                        .filter(each -> !nestedTypes.contains(each))
+                        .filter(recordClass -> !nestedTypes.contains(recordClass))
                         .<Class<?>>map(this::reload)
                         .toList();
-        return Model.of(reload(originalModel.type()), unnested);
+        return Model.of(reload(originalModel.type()), unnestedTypes);
     }
 
     private Class<?> reload(Class<?> type) {
@@ -56,30 +59,30 @@ public final class ExtendedClassLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            var loaded = findLoadedClass(name);
-            if (loaded != null) {
-                return loaded;
+            var loadedClass = findLoadedClass(name);
+            if (loadedClass != null) {
+                return loadedClass;
             }
-            if (findResource(file(name)) != null) {
+            if (findResource(classFilePath(name)) != null) {
                 return findClass(name);
             }
-            var code = modelClassFile(name);
-            return code == null
+            var classBytes = modelClassFile(name);
+            return classBytes == null
                     ? super.loadClass(name, resolve)
-                    : defineClass(name, code, 0, code.length);
+                    : defineClass(name, classBytes, 0, classBytes.length);
         }
     }
 
-    private static String file(String name) {
+    private static String classFilePath(String name) {
         return name.replace('.', '/') + ".class";
     }
 
     private byte @Nullable [] modelClassFile(String name) {
-        if (!ClassIndex.isInPackage(name, modelPackage)) {
+        if (!ModelClassIndex.isInPackage(name, modelPackage)) {
             return null;
         }
         return ClassFiles.read(getParent(), name.replace('.', '/'))
-                .map(code -> ExactArithmetic.in(code, this))
+                .map(classBytes -> ExactArithmetic.in(classBytes, this))
                 .orElse(null);
     }
 

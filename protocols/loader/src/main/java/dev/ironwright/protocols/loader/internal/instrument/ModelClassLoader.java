@@ -31,31 +31,31 @@ public final class ModelClassLoader extends URLClassLoader {
     private static final String REWRITTEN_SUFFIX = ".rewritten";
 
     private final Map<String, byte[]> classFiles;
-    private final Predicate<String> isModel;
+    private final Predicate<String> isModelClass;
     private final List<Path> classPath;
 
     /// @param classFiles by binary name
-    /// @param isModel true of the names of classes that overflow is an error in
-    public ModelClassLoader(Map<String, byte[]> classFiles, Predicate<String> isModel) {
-        this(classFiles, isModel, List.of());
+    /// @param isModelClass true of the names of classes that overflow is an error in
+    public ModelClassLoader(Map<String, byte[]> classFiles, Predicate<String> isModelClass) {
+        this(classFiles, isModelClass, List.of());
     }
 
     /// @param classPath libraries, which are searched last and are not instrumented
     public ModelClassLoader(
-            Map<String, byte[]> classFiles, Predicate<String> isModel, List<Path> classPath) {
+            Map<String, byte[]> classFiles, Predicate<String> isModelClass, List<Path> classPath) {
         super(
                 "model",
-                classPath.stream().map(ModelClassLoader::url).toArray(URL[]::new),
+                classPath.stream().map(ModelClassLoader::toUrl).toArray(URL[]::new),
                 Protocol.class.getClassLoader());
         this.classPath = List.copyOf(classPath);
         this.classFiles = Map.copyOf(classFiles);
         ModelAssertions.enable(this);
-        this.isModel = isModel;
+        this.isModelClass = isModelClass;
     }
 
-    private static URL url(Path entry) {
+    private static URL toUrl(Path classPathEntry) {
         try {
-            return entry.toUri().toURL();
+            return classPathEntry.toUri().toURL();
         } catch (MalformedURLException e) {
             throw new IllegalArgumentException(e);
         }
@@ -68,12 +68,12 @@ public final class ModelClassLoader extends URLClassLoader {
     /// The class files of the model and of its libraries, for a process that has neither.
     public Map<String, byte[]> classFilesWithLibraries() {
         var allClassFiles = new HashMap<>(classFiles);
-        for (var entry : classPath) {
-            ClassPath.classesIn(entry)
-                    .forEach((name, code) -> {
+        for (var classPathEntry : classPath) {
+            ClassPath.classFilesIn(classPathEntry)
+                    .forEach((name, classBytes) -> {
                         if (getParent().getResource(name.replace('.', '/') + CLASS_SUFFIX)
                                 == null) {
-                            allClassFiles.putIfAbsent(name, code);
+                            allClassFiles.putIfAbsent(name, classBytes);
                         }
                     });
         }
@@ -86,14 +86,16 @@ public final class ModelClassLoader extends URLClassLoader {
     }
 
     /// The names of the classes that overflow is an error in.
-    public Set<String> exact() {
-        return classFiles.keySet().stream().filter(isModel).collect(Collectors.toUnmodifiableSet());
+    public Set<String> overflowCheckedClassNames() {
+        return classFiles.keySet().stream()
+                .filter(isModelClass)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            var ownClass = ownClass(name);
+            var ownClass = loadOwnClass(name);
             return ownClass == null ? super.loadClass(name, resolve) : ownClass;
         }
     }
@@ -103,29 +105,31 @@ public final class ModelClassLoader extends URLClassLoader {
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
         if (name.endsWith(REWRITTEN_SUFFIX)) {
-            var type =
+            var className =
                     name.substring(0, name.length() - REWRITTEN_SUFFIX.length()).replace('/', '.');
-            var classFile = classFiles.get(type);
-            return classFile == null || !isModel.test(type)
+            var classFile = classFiles.get(className);
+            return classFile == null || !isModelClass.test(className)
                     ? null
                     : new ByteArrayInputStream(ExactArithmetic.in(classFile, this));
         }
-        var code =
+        var classBytes =
                 name.endsWith(CLASS_SUFFIX)
                         ? classFiles.get(
                                 name.substring(0, name.length() - CLASS_SUFFIX.length())
                                         .replace('/', '.'))
                         : null;
-        return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
+        return classBytes == null
+                ? super.getResourceAsStream(name)
+                : new ByteArrayInputStream(classBytes);
     }
 
-    private @Nullable Class<?> ownClass(String name) {
-        var loaded = findLoadedClass(name);
-        var code = classFiles.get(name);
-        if (loaded != null || code == null) {
-            return loaded;
+    private @Nullable Class<?> loadOwnClass(String name) {
+        var loadedClass = findLoadedClass(name);
+        var classBytes = classFiles.get(name);
+        if (loadedClass != null || classBytes == null) {
+            return loadedClass;
         }
-        var bytecode = isModel.test(name) ? ExactArithmetic.in(code, this) : code;
+        var bytecode = isModelClass.test(name) ? ExactArithmetic.in(classBytes, this) : classBytes;
         return defineClass(name, bytecode, 0, bytecode.length);
     }
 }

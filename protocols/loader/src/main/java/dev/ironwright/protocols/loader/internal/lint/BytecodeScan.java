@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Applies the rules of [ImpureCalls], [StaticFields] and [IdentityEquals] to the reachable code
-/// that has no source, such as a model in a jar.
+/// Applies the rules of [ImpureCallCheck], [StaticFieldCheck] and [IdentityEqualsCheck] to the
+/// reachable code that has no source, such as a model in a jar.
 ///
 /// As with sources, findings in the model's packages are errors, and those in helpers are
 /// warnings. A protocol with source treats classes without source as trusted libraries, unless it
@@ -34,24 +34,27 @@ import java.util.stream.Collectors;
 final class BytecodeScan {
 
     private final ReachableCode code;
-    private final StaticFields staticFields;
+    private final StaticFieldCheck staticFields;
     private final Set<String> modelPackages = new HashSet<>();
     private final List<Mistake> errors = new ArrayList<>();
     private final Map<Class<?>, Diagnostic> warningsByClass = new LinkedHashMap<>();
 
     BytecodeScan(
-            ModelClasses classes, ReachableCode code, Sources sources, StaticFields staticFields) {
+            ModelClasses classes,
+            ReachableCode code,
+            Sources sources,
+            StaticFieldCheck staticFields) {
         this.code = code;
         this.staticFields = staticFields;
-        boolean scansHelpers = !hasSource(classes.protocol(), sources);
+        boolean scansHelpers = !hasSource(classes.protocolClass(), sources);
         var classesWithoutSource =
                 code.usedClasses().stream().filter(type -> !hasSource(type, sources)).toList();
         for (var type : classesWithoutSource) {
             if (Protocol.class.isAssignableFrom(type)
-                    || code.isOwn(type)
-                            && (UnnestedRecords.isPart(type)
+                    || code.isCompiledWithProtocol(type)
+                            && (UnnestedRecords.isModelElement(type)
                                     || type.getPackageName()
-                                            .equals(classes.protocol().getPackageName()))) {
+                                            .equals(classes.protocolClass().getPackageName()))) {
                 modelPackages.add(type.getPackageName());
             }
         }
@@ -62,7 +65,7 @@ final class BytecodeScan {
                         .toList();
         var instructionsByClass =
                 code.instructions().stream()
-                        .collect(Collectors.groupingBy(LocatedInstruction::type));
+                        .collect(Collectors.groupingBy(LocatedInstruction::declaringClass));
         for (var type : scannedClasses) {
             scan(type, instructionsByClass.getOrDefault(type, List.of()));
         }
@@ -84,8 +87,8 @@ final class BytecodeScan {
     private void scan(Class<?> type, List<LocatedInstruction> instructions) {
         var findings = new ArrayList<Mistake>();
         instructions.forEach(each -> impureUse(each).ifPresent(findings::add));
-        if (!code.isOwn(type)) {
-            staticFields.in(type).forEach(findings::add);
+        if (!code.isCompiledWithProtocol(type)) {
+            staticFields.findErrors(type).forEach(findings::add);
         }
         var withoutCasts =
                 instructions.stream()
@@ -102,7 +105,8 @@ final class BytecodeScan {
                     .filter(BytecodeScan::comparesIdentities)
                     .map(method -> method.methodName().stringValue())
                     .forEach(name ->
-                            errors.add(IdentityEquals.error(Mistake.Site.of(type, name), name)));
+                            errors.add(
+                                    IdentityEqualsCheck.error(Mistake.Site.of(type, name), name)));
         } else if (!findings.isEmpty()) {
             warningsByClass.put(
                     type,
@@ -118,7 +122,7 @@ final class BytecodeScan {
         var member =
                 use.instruction() instanceof FieldInstruction field
                         ? Optional.<MemberRefEntry>of(field.field())
-                        : use.target();
+                        : use.targetMethod();
         var owner =
                 member.filter(it -> it.owner().asInternalName().startsWith("java/"))
                         .flatMap(code::owner);
@@ -131,7 +135,7 @@ final class BytecodeScan {
         boolean isInstanceCall = opcode == Opcode.INVOKEVIRTUAL || opcode == Opcode.INVOKEINTERFACE;
         return Impurity.of(owner.get(), name)
                 .filter(impurity -> !isInstanceCall || impurity != Impurity.INPUT_OUTPUT)
-                .map(impurity -> ImpureCalls.error(use.site(), owner.get(), name, impurity));
+                .map(impurity -> ImpureCallCheck.error(use.site(), owner.get(), name, impurity));
     }
 
     private Optional<Mistake> mutableInitializer(
@@ -144,13 +148,14 @@ final class BytecodeScan {
                         || call.opcode() == Opcode.INVOKESTATIC)) {
             var site =
                     new Mistake.Site(
-                            store.type().getName(),
+                            store.declaringClass().getName(),
                             field.name().stringValue(),
                             store.line(),
                             Optional.empty(),
                             Optional.empty());
             return code.owner(call.method())
-                    .filter(owner -> !store.type().isEnum() || owner != store.type())
+                    .filter(owner ->
+                            !store.declaringClass().isEnum() || owner != store.declaringClass())
                     .flatMap(owner ->
                             staticFields.ofAssignment(site, owner, call.name().stringValue()));
         }

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /// Finds calls that build an immutable value and discard it, such as `move.send(…);`.
 ///
 /// The scan reads bytecode, where types are resolved and lambdas are ordinary methods.
-record DiscardedResults(ReachableCode code) {
+record DiscardedResults(ReachableCode reachableCode) {
 
     /// Discarding a value of these types removes steps or claims from the model.
-    private static final List<Class<?>> ESSENTIAL =
+    private static final List<Class<?>> MUST_USE_TYPES =
             List.of(
                     Setup.class,
                     Faults.class,
@@ -37,35 +37,40 @@ record DiscardedResults(ReachableCode code) {
                     Link.class,
                     Ghost.class);
 
-    Stream<IneffectiveCode> find() {
-        var instructions = code.instructions();
+    Stream<IneffectiveCode> findDiscardedResults() {
+        var instructions = reachableCode.instructions();
         return IntStream.range(1, instructions.size())
-                .filter(i -> discards(instructions.get(i - 1), instructions.get(i)))
+                .filter(i -> discardsResult(instructions.get(i - 1), instructions.get(i)))
                 .mapToObj(i -> instructions.get(i - 1))
-                .flatMap(located ->
-                        located.target().flatMap(method -> finding(located, method)).stream());
+                .flatMap(locatedInstruction ->
+                        locatedInstruction
+                                .targetMethod()
+                                .flatMap(method -> findingFor(locatedInstruction, method))
+                                .stream());
     }
 
     /// Returns true if a call's result is discarded. Either the next instruction pops the
     /// result, or the call is a method reference that is used as a void method.
-    private static boolean discards(LocatedInstruction instruction, LocatedInstruction next) {
+    private static boolean discardsResult(
+            LocatedInstruction instruction, LocatedInstruction nextInstruction) {
         if (instruction.instruction() instanceof InvokeDynamicInstruction call) {
             return instruction.isLambda()
                     && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc interfaceMethodType
                     && interfaceMethodType.returnType().equals(ConstantDescs.CD_void);
         }
-        return next.instruction().opcode() == Opcode.POP;
+        return nextInstruction.instruction().opcode() == Opcode.POP;
     }
 
     /// Returns a diagnostic for a call whose result is discarded, or empty if that is
     /// harmless. In library code, which the user may be unable to change, only the types in
-    /// `ESSENTIAL` are reported, and only as warnings.
-    private Optional<IneffectiveCode> finding(
+    /// `MUST_USE_TYPES` are reported, and only as warnings.
+    private Optional<IneffectiveCode> findingFor(
             LocatedInstruction instruction, MemberRefEntry method) {
-        boolean isOwn = code.isOwn(instruction.type());
+        boolean isModelCode = reachableCode.isCompiledWithProtocol(instruction.declaringClass());
         return resultType(method)
-                .filter(type -> isEssential(type) || (isOwn && isModifiedCopy(method, type)))
-                .filter(_ -> !returnsArgument(method))
+                .filter(type ->
+                        isMustUseType(type) || (isModelCode && returnsModifiedCopy(method, type)))
+                .filter(_ -> !returnsExistingValue(method))
                 .map(type ->
                         new IneffectiveCode(
                                 instruction.site(),
@@ -74,43 +79,48 @@ record DiscardedResults(ReachableCode code) {
                                 ("%s is immutable, so the call changes nothing. Return the"
                                                 + " result or assign it, or remove the call.")
                                         .formatted(type.getSimpleName()),
-                                isOwn && isEssential(type) && !isAssumption(method)));
+                                isModelCode && isMustUseType(type) && !declaresAssumption(method)));
     }
 
     private Optional<Class<?>> resultType(MemberRefEntry method) {
-        return code.type(MethodTypeDesc.ofDescriptor(method.type().stringValue()).returnType());
+        return reachableCode.loadType(
+                MethodTypeDesc.ofDescriptor(method.type().stringValue()).returnType());
     }
 
-    private static boolean isEssential(Class<?> type) {
-        return ESSENTIAL.stream().anyMatch(it -> it.isAssignableFrom(type));
+    private static boolean isMustUseType(Class<?> type) {
+        return MUST_USE_TYPES.stream().anyMatch(mustUseType -> mustUseType.isAssignableFrom(type));
     }
 
     /// Returns true for a method of a record or sealed type that returns that type, such as
     /// `self.withTerm(2)`.
-    private boolean isModifiedCopy(MemberRefEntry method, Class<?> result) {
-        return (result.isRecord() || result.isSealed())
-                && code.type(method.owner().asSymbol())
-                        .filter(it -> it.isAssignableFrom(result) || result.isAssignableFrom(it))
+    private boolean returnsModifiedCopy(MemberRefEntry method, Class<?> resultType) {
+        return (resultType.isRecord() || resultType.isSealed())
+                && reachableCode
+                        .loadType(method.owner().asSymbol())
+                        .filter(ownerType ->
+                                ownerType.isAssignableFrom(resultType)
+                                        || resultType.isAssignableFrom(ownerType))
                         .isPresent();
     }
 
     /// Returns true for a method of the model that only returns an existing value, such as a
     /// validator. Discarding its result is harmless.
-    private boolean returnsArgument(MemberRefEntry method) {
-        var body = code.body(method);
+    private boolean returnsExistingValue(MemberRefEntry method) {
+        var body = reachableCode.instructionsOf(method);
         return !body.isEmpty()
                 && IntStream.range(1, body.size())
                         .filter(i -> body.get(i).instruction().opcode() == Opcode.ARETURN)
                         .allMatch(i -> body.get(i - 1).instruction() instanceof LoadInstruction)
                 && body.stream()
-                        .flatMap(located -> located.target().stream())
-                        .noneMatch(callee -> creates(callee, resultType(method).orElseThrow()));
+                        .flatMap(locatedInstruction -> locatedInstruction.targetMethod().stream())
+                        .noneMatch(callee ->
+                                createsInstanceOf(callee, resultType(method).orElseThrow()));
     }
 
-    private boolean creates(MemberRefEntry callee, Class<?> type) {
+    private boolean createsInstanceOf(MemberRefEntry callee, Class<?> type) {
         var createdType =
                 callee.name().equalsString(ConstantDescs.INIT_NAME)
-                        ? code.type(callee.owner().asSymbol())
+                        ? reachableCode.loadType(callee.owner().asSymbol())
                         : resultType(callee);
         return createdType.filter(type::isAssignableFrom).isPresent();
     }
@@ -118,9 +128,12 @@ record DiscardedResults(ReachableCode code) {
     /// Returns true for the [Setup] methods that declare symmetry or fairness. Dropping such a
     /// declaration only makes the checker explore more behaviours, so a "Holds" verdict stays
     /// correct.
-    private boolean isAssumption(MemberRefEntry method) {
+    private boolean declaresAssumption(MemberRefEntry method) {
         var name = method.name().stringValue().toLowerCase(Locale.ROOT);
-        return code.type(method.owner().asSymbol()).filter(Setup.class::equals).isPresent()
+        return reachableCode
+                        .loadType(method.owner().asSymbol())
+                        .filter(Setup.class::equals)
+                        .isPresent()
                 && (name.contains("fair") || name.equals("symmetric") || name.equals("roundrobin"));
     }
 }

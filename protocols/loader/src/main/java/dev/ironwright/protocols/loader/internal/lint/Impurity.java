@@ -52,11 +52,11 @@ enum Impurity {
             "java\\.time\\.ZoneId\\.systemDefault");
 
     private final String label;
-    private final Pattern members;
+    private final Pattern memberPattern;
 
-    Impurity(String label, String... members) {
+    Impurity(String label, String... memberPatterns) {
         this.label = label;
-        this.members = Pattern.compile(String.join("|", members));
+        this.memberPattern = Pattern.compile(String.join("|", memberPatterns));
     }
 
     /// Returns the description for error messages.
@@ -66,10 +66,10 @@ enum Impurity {
 
     /// Returns the impurity that using this member introduces, if any. A constructor is named
     /// `new`.
-    static Optional<Impurity> of(Class<?> owner, String member) {
-        var name = owner.getCanonicalName() + "." + member;
+    static Optional<Impurity> of(Class<?> ownerClass, String memberName) {
+        var qualifiedMemberName = ownerClass.getCanonicalName() + "." + memberName;
         return Arrays.stream(values())
-                .filter(each -> each.members.matcher(name).matches())
+                .filter(impurity -> impurity.memberPattern.matcher(qualifiedMemberName).matches())
                 .findFirst();
     }
 }

@@ -9,22 +9,22 @@ import java.util.stream.Stream;
 
 /// Code in a model that compiles but has no effect on the check.
 ///
-/// @param unsound true if it can hide a violation, so that the model must be rejected
-record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean unsound) {
+/// @param canHideViolation true if it can hide a violation, so that the model must be rejected
+record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean canHideViolation) {
 
     static List<IneffectiveCode> in(ModelClasses classes, ReachableCode code) {
         return Stream.concat(
-                        new DiscardedResults(code).find(),
-                        new LocalDeclarations(code).find(classes.all()))
+                        new DiscardedResults(code).findDiscardedResults(),
+                        new LocalDeclarationCheck(code).findLocalDeclarations(classes.allClasses()))
                 .distinct()
                 .toList();
     }
 
-    Mistake mistake() {
+    Mistake toError() {
         return new Mistake(Mistake.Kind.MALFORMED, site, problem, remedy);
     }
 
-    Diagnostic warning(Sources sources) {
+    Diagnostic toWarning(Sources sources) {
         var message = problem + ". " + remedy;
         return sources.locate(site)
                 .map(span -> Diagnostic.of(span.file(), site.line(), 0, message))

@@ -4,7 +4,7 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Specification;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A loaded protocol class and all other classes of its model.
-public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
+public record ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
 
     /// Loads these classes anew and finds the one that is the model.
     ///
@@ -36,136 +36,146 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     /// are those in the protocol's package and in packages with actions or claims.
     public static ModelClasses ofJar(
             Map<String, byte[]> classFiles, String modelLocation, List<Path> classPath) {
-        var uninstrumented = of(classFiles, modelLocation, classPath, _ -> false);
+        var uninstrumentedClasses = of(classFiles, modelLocation, classPath, _ -> false);
         var isInModelPackage =
-                uninstrumented.all.stream()
-                        .filter(UnnestedRecords::isPart)
+                uninstrumentedClasses.allClasses.stream()
+                        .filter(UnnestedRecords::isModelElement)
                         .map(Class::getPackageName)
                         .distinct()
-                        .map(ModelClasses::isIn)
-                        .reduce(isIn(uninstrumented.protocol.getPackageName()), Predicate::or);
+                        .map(ModelClasses::inPackageFilter)
+                        .reduce(
+                                inPackageFilter(
+                                        uninstrumentedClasses.protocolClass.getPackageName()),
+                                Predicate::or);
         var classes = of(classFiles, modelLocation, classPath, isInModelPackage);
         var ownClasses =
-                classes.all.stream().filter(type -> isInModelPackage.test(type.getName())).toList();
-        return new ModelClasses(classes.protocol, ownClasses);
+                classes.allClasses.stream()
+                        .filter(type -> isInModelPackage.test(type.getName()))
+                        .toList();
+        return new ModelClasses(classes.protocolClass, ownClasses);
     }
 
     /// Reloads a protocol. The classes around it, such as a test, and the other protocols nested in
     /// those are not part of its model.
     ///
-    /// @param model the names of the classes that may belong to the model
-    /// @param protocol as it is loaded now
+    /// @param modelClassNames the names of the classes that may belong to the model
+    /// @param originalProtocol as it is loaded now
     public static ModelClasses of(
-            Map<String, byte[]> classFiles, Set<String> model, Class<?> protocol) {
+            Map<String, byte[]> classFiles,
+            Set<String> modelClassNames,
+            Class<?> originalProtocol) {
         var loadedClasses =
-                load(
-                        Maps.filterKeys(classFiles, model::contains),
+                loadClasses(
+                        Maps.filterKeys(classFiles, modelClassNames::contains),
                         new ModelClassLoader(classFiles, _ -> true),
                         new ArrayList<>());
         var protocolClass =
                 loadedClasses.stream()
-                        .filter(type -> type.getName().equals(protocol.getName()))
+                        .filter(type -> type.getName().equals(originalProtocol.getName()))
                         .findFirst()
                         .orElseThrow(() ->
                                 new LoadException(
-                                        "cannot find the class file of " + protocol.getName()));
+                                        "cannot find the class file of "
+                                                + originalProtocol.getName()));
         return new ModelClasses(
                 protocolClass,
                 loadedClasses.stream().filter(type -> !isTestCode(type, protocolClass)).toList());
     }
 
-    private static boolean isTestCode(Class<?> type, Class<?> protocol) {
-        if (type.getNestHost() != protocol.getNestHost()) {
+    private static boolean isTestCode(Class<?> type, Class<?> protocolClass) {
+        if (type.getNestHost() != protocolClass.getNestHost()) {
             return false;
         }
         var enclosingClasses =
                 Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass).toList();
-        return enclosingClasses.stream().noneMatch(each -> each.isAssignableFrom(protocol))
-                && (protocol.getName().startsWith(type.getName() + "$")
+        return enclosingClasses.stream()
+                        .noneMatch(enclosingClass -> enclosingClass.isAssignableFrom(protocolClass))
+                && (protocolClass.getName().startsWith(type.getName() + "$")
                         || enclosingClasses.stream()
-                                .anyMatch(each ->
-                                        each.isAnonymousClass()
-                                                || each.isLocalClass()
-                                                || (Protocol.class.isAssignableFrom(each)
+                                .anyMatch(enclosingClass ->
+                                        enclosingClass.isAnonymousClass()
+                                                || enclosingClass.isLocalClass()
+                                                || (Protocol.class.isAssignableFrom(enclosingClass)
                                                         && !Specification.class.isAssignableFrom(
-                                                                each))));
+                                                                enclosingClass))));
     }
 
     /// Returns a predicate for the names of classes in a package and its subpackages.
-    public static Predicate<String> isIn(String packageName) {
-        return name -> ClassIndex.isInPackage(name, packageName);
+    public static Predicate<String> inPackageFilter(String packageName) {
+        return className -> ModelClassIndex.isInPackage(className, packageName);
     }
 
     private static ModelClasses of(
             Map<String, byte[]> classFiles,
             String modelLocation,
             List<Path> classPath,
-            Predicate<String> isModel) {
+            Predicate<String> isModelClass) {
         var loadFailures = new ArrayList<String>();
         var classes =
-                load(
+                loadClasses(
                         classFiles,
-                        new ModelClassLoader(classFiles, isModel, classPath),
+                        new ModelClassLoader(classFiles, isModelClass, classPath),
                         loadFailures);
-        return new ModelClasses(protocol(classes, loadFailures, modelLocation), classes);
+        return new ModelClasses(selectProtocol(classes, loadFailures, modelLocation), classes);
     }
 
     /// Loads the given classes without initializing them.
     ///
     /// @param loadFailures receives the names of the classes that cannot be loaded
-    private static List<Class<?>> load(
+    private static List<Class<?>> loadClasses(
             Map<String, byte[]> classFiles, ClassLoader loader, List<String> loadFailures) {
         var classes = new ArrayList<Class<?>>();
-        for (var name : classFiles.keySet().stream().sorted().toList()) {
+        for (var className : classFiles.keySet().stream().sorted().toList()) {
             try {
-                classes.add(Class.forName(name, false, loader));
+                classes.add(Class.forName(className, false, loader));
             } catch (ClassNotFoundException | LinkageError e) {
-                loadFailures.add(name + " (" + e.getMessage() + ")");
+                loadFailures.add(className + " (" + e.getMessage() + ")");
             }
         }
         return List.copyOf(classes);
     }
 
-    public Model model() {
-        return Model.of(protocol, UnnestedRecords.of(this).included());
+    public Model buildModel() {
+        return Model.of(protocolClass, UnnestedRecords.of(this).includedTypes());
     }
 
-    private static Class<?> protocol(
+    private static Class<?> selectProtocol(
             List<Class<?>> classes, List<String> loadFailures, String modelLocation) {
         var protocols =
-                narrowDown(
+                preferredProtocols(
                         classes.stream().filter(ModelClasses::isProtocol).toList(), modelLocation);
         if (protocols.size() == 1) {
             return protocols.getFirst();
         }
-        var names = protocols.stream().map(Class::getName).toList();
-        var rule =
-                names.isEmpty()
+        var protocolNames = protocols.stream().map(Class::getName).toList();
+        var problem =
+                protocolNames.isEmpty()
                         ? "no class implements Protocol (classes found: %d%s);"
                                         .formatted(
                                                 classes.size(), describeLoadFailures(loadFailures))
                                 + " write `public final class … implements Protocol<Bounds>`"
                         : "the model contains several protocols: %s; load them one at a time"
-                                .formatted(names);
+                                .formatted(protocolNames);
         throw new LoadException(
                 "cannot determine which protocol to load from " + modelLocation,
-                List.of(Diagnostic.of(modelLocation, rule)));
+                List.of(Diagnostic.of(modelLocation, problem)));
     }
 
     /// Chooses among several protocol classes. Prefers the class that has the file's name, and
     /// otherwise the classes that are not specifications.
-    private static List<Class<?>> narrowDown(List<Class<?>> protocols, String modelLocation) {
-        var file = String.valueOf(Path.of(modelLocation).getFileName());
-        var namedAfterFile =
+    private static List<Class<?>> preferredProtocols(
+            List<Class<?>> protocols, String modelLocation) {
+        var fileName = String.valueOf(Path.of(modelLocation).getFileName());
+        var protocolsNamedAfterFile =
                 protocols.stream()
-                        .filter(type -> file.equals(type.getSimpleName() + ".java"))
+                        .filter(type -> fileName.equals(type.getSimpleName() + ".java"))
                         .toList();
         var implementations =
                 protocols.stream()
                         .filter(type -> !Specification.class.isAssignableFrom(type))
                         .toList();
-        return namedAfterFile.size() == 1
-                ? namedAfterFile
+        return protocolsNamedAfterFile.size() == 1
+                ? protocolsNamedAfterFile
                 : implementations.isEmpty() ? protocols : implementations;
     }
 

@@ -1,7 +1,7 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.ClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
 
@@ -26,23 +26,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The bytecode of the [model classes][ClassIndex] that a model may run, without the tests and
+/// The bytecode of the [model classes][ModelClassIndex] that a model may run, without the tests and
 /// other protocols that surround a nested protocol.
 ///
 /// All overridable methods of a class count as reachable once the class is used.
 final class ReachableCode {
 
     /// An instruction and its source location.
-    record LocatedInstruction(Class<?> type, String method, int line, Instruction instruction) {
+    record LocatedInstruction(
+            Class<?> declaringClass, String methodName, int line, Instruction instruction) {
 
         Mistake.Site site() {
-            var member = method.replaceAll("^lambda\\$(.*)\\$\\d+$|^<.*", "$1");
+            var memberName = methodName.replaceAll("^lambda\\$(.*)\\$\\d+$|^<.*", "$1");
             return new Mistake.Site(
-                    type.getName(), member, line, Optional.empty(), Optional.empty());
+                    declaringClass.getName(), memberName, line, Optional.empty(), Optional.empty());
         }
 
         /// The method that the instruction calls, or that its lambda or method reference runs.
-        Optional<MemberRefEntry> target() {
+        Optional<MemberRefEntry> targetMethod() {
             return switch (instruction) {
                 case InvokeInstruction call -> Optional.of(call.method());
                 case InvokeDynamicInstruction call
@@ -60,46 +61,53 @@ final class ReachableCode {
         }
     }
 
-    private record Method(Class<?> type, MethodModel model) {
+    private record ClassMethod(Class<?> declaringClass, MethodModel methodModel) {
 
-        List<LocatedInstruction> body() {
+        List<LocatedInstruction> bodyInstructions() {
             var body = new ArrayList<LocatedInstruction>();
             int line = 0;
-            for (var element : model.code().map(it -> it.elementList()).orElse(List.of())) {
-                if (element instanceof LineNumber number) {
-                    line = number.line();
+            for (var element :
+                    methodModel
+                            .code()
+                            .map(codeModel -> codeModel.elementList())
+                            .orElse(List.of())) {
+                if (element instanceof LineNumber lineNumber) {
+                    line = lineNumber.line();
                 } else if (element instanceof Instruction instruction) {
                     body.add(
                             new LocatedInstruction(
-                                    type, model.methodName().stringValue(), line, instruction));
+                                    declaringClass,
+                                    methodModel.methodName().stringValue(),
+                                    line,
+                                    instruction));
                 }
             }
             return body;
         }
     }
 
-    private final ClassIndex index;
+    private final ModelClassIndex classIndex;
     private final Class<?> nestHost;
 
     /// The classes that were compiled with the protocol, without helpers from its class path.
-    private final Set<Class<?>> ownClasses;
+    private final Set<Class<?>> ownModelClasses;
 
-    private final Map<Class<?>, List<Method>> methodsOfUsedClasses = new LinkedHashMap<>();
-    private final Deque<Method> pending = new ArrayDeque<>();
-    private final Set<Method> visited = new HashSet<>();
+    private final Map<Class<?>, List<ClassMethod>> methodsOfUsedClasses = new LinkedHashMap<>();
+    private final Deque<ClassMethod> pendingMethods = new ArrayDeque<>();
+    private final Set<ClassMethod> visitedMethods = new HashSet<>();
     private final List<LocatedInstruction> instructions = new ArrayList<>();
 
     ReachableCode(ModelClasses classes) {
-        index = new ClassIndex(classes.protocol());
-        nestHost = classes.protocol().getNestHost();
-        ownClasses = Set.copyOf(classes.all());
-        markUsed(classes.protocol());
-        Model.parts(classes.protocol()).forEach(this::markUsed);
-        UnnestedRecords.of(classes).included().forEach(this::markUsed);
-        while (!pending.isEmpty()) {
-            var method = pending.remove();
-            if (visited.add(method)) {
-                method.body().forEach(this::visit);
+        classIndex = new ModelClassIndex(classes.protocolClass());
+        nestHost = classes.protocolClass().getNestHost();
+        ownModelClasses = Set.copyOf(classes.allClasses());
+        markUsed(classes.protocolClass());
+        Model.parts(classes.protocolClass()).forEach(this::markUsed);
+        UnnestedRecords.of(classes).includedTypes().forEach(this::markUsed);
+        while (!pendingMethods.isEmpty()) {
+            var method = pendingMethods.remove();
+            if (visitedMethods.add(method)) {
+                method.bodyInstructions().forEach(this::visit);
             }
         }
     }
@@ -113,14 +121,14 @@ final class ReachableCode {
     List<LocatedInstruction> declaredInstructions() {
         return methodsOfUsedClasses.values().stream()
                 .flatMap(List::stream)
-                .filter(method -> isOwn(method.type))
-                .flatMap(method -> method.body().stream())
+                .filter(method -> isCompiledWithProtocol(method.declaringClass))
+                .flatMap(method -> method.bodyInstructions().stream())
                 .toList();
     }
 
     /// Returns true if the class was compiled with the protocol, and is not from its class path.
-    boolean isOwn(Class<?> type) {
-        return ownClasses.contains(type);
+    boolean isCompiledWithProtocol(Class<?> type) {
+        return ownModelClasses.contains(type);
     }
 
     /// The model classes that reachable code uses.
@@ -130,74 +138,82 @@ final class ReachableCode {
 
     /// Loads any class without initializing it.
     Optional<Class<?>> owner(MemberRefEntry member) {
-        return index.load(member.owner().asInternalName());
+        return classIndex.load(member.owner().asInternalName());
     }
 
-    boolean uses(Class<?> type) {
+    boolean isClassUsed(Class<?> type) {
         return methodsOfUsedClasses.containsKey(type);
     }
 
     /// The instructions of a method of the model; empty for any other method.
-    List<LocatedInstruction> body(MemberRefEntry method) {
-        return resolve(method).map(Method::body).orElse(List.of());
+    List<LocatedInstruction> instructionsOf(MemberRefEntry method) {
+        return resolveMethod(method).map(ClassMethod::bodyInstructions).orElse(List.of());
     }
 
     /// Loads a class of the model or of Ironwright without initializing it; empty for others.
-    Optional<Class<?>> type(ClassDesc type) {
-        if (!type.isClassOrInterface()) {
+    Optional<Class<?>> loadType(ClassDesc classDesc) {
+        if (!classDesc.isClassOrInterface()) {
             return Optional.empty();
         }
-        var name = ClassFiles.internalName(type);
-        return modelClass(name)
+        var internalName = ClassFiles.internalName(classDesc);
+        return loadModelClass(internalName)
                 .or(() ->
-                        name.startsWith("dev/ironwright/protocols/")
-                                ? index.load(name)
+                        internalName.startsWith("dev/ironwright/protocols/")
+                                ? classIndex.load(internalName)
                                 : Optional.empty());
     }
 
     /// Loads the named class if it belongs to the model. Returns empty for any other class,
     /// including a test class that encloses the protocol.
-    private Optional<Class<?>> modelClass(String name) {
-        return index.isModelClass(name)
-                ? index.load(name).filter(type -> isOwn(type) || type.getNestHost() != nestHost)
+    private Optional<Class<?>> loadModelClass(String internalName) {
+        return classIndex.isModelClass(internalName)
+                ? classIndex
+                        .load(internalName)
+                        .filter(type ->
+                                isCompiledWithProtocol(type) || type.getNestHost() != nestHost)
                 : Optional.empty();
     }
 
     private void visit(LocatedInstruction instruction) {
         instructions.add(instruction);
         var member =
-                instruction.instruction instanceof FieldInstruction field
-                        ? Optional.<MemberRefEntry>of(field.field())
-                        : instruction.target();
-        member.flatMap(it -> modelClass(it.owner().asInternalName())).ifPresent(this::markUsed);
-        instruction.target().flatMap(this::resolve).ifPresent(pending::add);
+                instruction.instruction instanceof FieldInstruction fieldInstruction
+                        ? Optional.<MemberRefEntry>of(fieldInstruction.field())
+                        : instruction.targetMethod();
+        member.flatMap(memberRef -> loadModelClass(memberRef.owner().asInternalName()))
+                .ifPresent(this::markUsed);
+        instruction.targetMethod().flatMap(this::resolveMethod).ifPresent(pendingMethods::add);
     }
 
     private void markUsed(Class<?> type) {
-        var name = ClassFiles.internalName(type);
-        if (uses(type) || modelClass(name).isEmpty()) {
+        var internalName = ClassFiles.internalName(type);
+        if (isClassUsed(type) || loadModelClass(internalName).isEmpty()) {
             return;
         }
-        var declaredMethods = index.classFile(name).map(ClassModel::methods).orElse(List.of());
-        var methods = declaredMethods.stream().map(method -> new Method(type, method)).toList();
+        var declaredMethods =
+                classIndex.classFile(internalName).map(ClassModel::methods).orElse(List.of());
+        var methods =
+                declaredMethods.stream().map(method -> new ClassMethod(type, method)).toList();
         methodsOfUsedClasses.put(type, methods);
         for (var method : methods) {
-            var flags = method.model.flags();
-            if (method.model.methodName().stringValue().startsWith("<")
+            var flags = method.methodModel.flags();
+            if (method.methodModel.methodName().stringValue().startsWith("<")
                     || !(flags.has(AccessFlag.STATIC) || flags.has(AccessFlag.PRIVATE))) {
-                pending.add(method);
+                pendingMethods.add(method);
             }
         }
         Optional.ofNullable(type.getSuperclass()).ifPresent(this::markUsed);
         List.of(type.getInterfaces()).forEach(this::markUsed);
     }
 
-    private Optional<Method> resolve(MemberRefEntry member) {
-        Class<?> type = modelClass(member.owner().asInternalName()).orElse(null);
+    private Optional<ClassMethod> resolveMethod(MemberRefEntry member) {
+        Class<?> type = loadModelClass(member.owner().asInternalName()).orElse(null);
         for (; type != null; type = type.getSuperclass()) {
             for (var method : methodsOfUsedClasses.getOrDefault(type, List.of())) {
-                if (method.model.methodName().equalsString(member.name().stringValue())
-                        && method.model.methodType().equalsString(member.type().stringValue())) {
+                if (method.methodModel.methodName().equalsString(member.name().stringValue())
+                        && method.methodModel
+                                .methodType()
+                                .equalsString(member.type().stringValue())) {
                     return Optional.of(method);
                 }
             }

@@ -46,39 +46,39 @@ final class StateMutationCheck {
                     "sort");
 
     private final ParsedFile file;
-    private final Set<String> records;
+    private final Set<String> recordNames;
 
     private StateMutationCheck(ParsedFile file) {
         this.file = file;
-        this.records =
-                file.unit().findAll(RecordDeclaration.class).stream()
+        this.recordNames =
+                file.compilationUnit().findAll(RecordDeclaration.class).stream()
                         .map(RecordDeclaration::getNameAsString)
                         .collect(Collectors.toSet());
     }
 
-    static Stream<Mistake> in(ParsedFile file) {
-        var finder = new StateMutationCheck(file);
-        return file.unit().findAll(ExpressionStmt.class).stream()
+    static Stream<Mistake> findErrors(ParsedFile file) {
+        var checker = new StateMutationCheck(file);
+        return file.compilationUnit().findAll(ExpressionStmt.class).stream()
                 .map(ExpressionStmt::getExpression)
                 .filter(MethodCallExpr.class::isInstance)
                 .map(MethodCallExpr.class::cast)
-                .filter(finder::mutatesInput)
-                .map(finder::mutationError);
+                .filter(checker::mutatesInput)
+                .map(checker::mutationError);
     }
 
     private boolean mutatesInput(MethodCallExpr call) {
         return MUTATING_METHODS.contains(call.getNameAsString())
-                && !isOwnMethod(call.getNameAsString())
+                && !isDeclaredInFile(call.getNameAsString())
                 && call.getScope()
                         .flatMap(StateMutationCheck::rootVariable)
-                        .filter(r -> isInputParameter(call, r))
+                        .filter(rootVariable -> isInputParameter(call, rootVariable))
                         .isPresent();
     }
 
     /// Returns true if the file declares a method with this name. Such a method is assumed to
     /// return a copy, even if it is named `add` or `put`.
-    private boolean isOwnMethod(String name) {
-        return file.unit().findAll(MethodDeclaration.class).stream()
+    private boolean isDeclaredInFile(String name) {
+        return file.compilationUnit().findAll(MethodDeclaration.class).stream()
                 .anyMatch(method -> method.getNameAsString().equals(name));
     }
 
@@ -87,7 +87,7 @@ final class StateMutationCheck {
     private static Optional<String> rootVariable(Expression expression) {
         var receiver =
                 switch (expression) {
-                    case FieldAccessExpr access -> Optional.of(access.getScope());
+                    case FieldAccessExpr fieldAccess -> Optional.of(fieldAccess.getScope());
                     case MethodCallExpr call when call.getArguments().isEmpty() -> call.getScope();
                     default -> Optional.<Expression>empty();
                 };
@@ -105,12 +105,13 @@ final class StateMutationCheck {
                 .limit(1)
                 .flatMap(method -> ((CallableDeclaration<?>) method).getParameters().stream())
                 .filter(parameter -> parameter.getNameAsString().equals(name))
-                .anyMatch(this::isRecord);
+                .anyMatch(this::isPacketOrRecord);
     }
 
-    private boolean isRecord(Parameter parameter) {
-        var type = parameter.getTypeAsString().replaceFirst("<.*", "");
-        return type.equals("Packet") || records.contains(type.substring(type.lastIndexOf('.') + 1));
+    private boolean isPacketOrRecord(Parameter parameter) {
+        var typeName = parameter.getTypeAsString().replaceFirst("<.*", "");
+        return typeName.equals("Packet")
+                || recordNames.contains(typeName.substring(typeName.lastIndexOf('.') + 1));
     }
 
     private Mistake mutationError(MethodCallExpr call) {

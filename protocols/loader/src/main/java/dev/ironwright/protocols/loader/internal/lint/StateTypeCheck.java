@@ -45,35 +45,36 @@ final class StateTypeCheck {
                     ReadHosts.class,
                     Protocol.class);
 
-    private final ModelClasses classes;
-    private final ValueTypes values;
-    private final Set<Class<?>> seen = new HashSet<>();
-    private final Deque<Class<?>> pending = new ArrayDeque<>();
+    private final ModelClasses modelClasses;
+    private final ValueTypeCheck valueTypes;
+    private final Set<Class<?>> visitedClasses = new HashSet<>();
+    private final Deque<Class<?>> pendingClasses = new ArrayDeque<>();
     private final Set<Mistake> errors = new LinkedHashSet<>();
 
-    private StateTypeCheck(ModelClasses classes) {
-        this.classes = classes;
-        this.values = new ValueTypes(Set.copyOf(classes.all()));
+    private StateTypeCheck(ModelClasses modelClasses) {
+        this.modelClasses = modelClasses;
+        this.valueTypes = new ValueTypeCheck(Set.copyOf(modelClasses.allClasses()));
     }
 
-    static List<Mistake> mistakes(ModelClasses classes) {
-        var checker = new StateTypeCheck(classes);
-        classes.all().forEach(checker::checkRoot);
-        while (!checker.pending.isEmpty()) {
-            checker.checkFields(checker.pending.remove());
+    static List<Mistake> findErrors(ModelClasses modelClasses) {
+        var checker = new StateTypeCheck(modelClasses);
+        modelClasses.allClasses().forEach(checker::checkTypesStoredBy);
+        while (!checker.pendingClasses.isEmpty()) {
+            checker.checkFields(checker.pendingClasses.remove());
         }
         return List.copyOf(checker.errors);
     }
 
-    private void checkRoot(Class<?> type) {
+    private void checkTypesStoredBy(Class<?> type) {
         if (Stream.of(Action.class, Claim.class, Message.class, Ghost.class)
-                .anyMatch(kind -> kind.isAssignableFrom(type))) {
+                .anyMatch(apiInterface -> apiInterface.isAssignableFrom(type))) {
             checkStoredType(type, "", type);
         }
-        for (var kind : STATE_DECLARING_INTERFACES) {
-            if (kind.isAssignableFrom(type)) {
-                for (var argument : kind.getTypeParameters()) {
-                    checkStoredType(type, "", TypeToken.of(type).resolveType(argument).getType());
+        for (var apiInterface : STATE_DECLARING_INTERFACES) {
+            if (apiInterface.isAssignableFrom(type)) {
+                for (var typeParameter : apiInterface.getTypeParameters()) {
+                    checkStoredType(
+                            type, "", TypeToken.of(type).resolveType(typeParameter).getType());
                 }
             }
         }
@@ -81,29 +82,36 @@ final class StateTypeCheck {
 
     /// Checks that a type stored in a state or message consists only of immutable value
     /// classes. Queues the model's own classes, so that their fields are checked too.
-    private void checkStoredType(Class<?> owner, String member, Type type) {
+    private void checkStoredType(Class<?> ownerClass, String memberName, Type type) {
         classesIn(type)
-                .forEach(each -> {
-                    values.problemOf(each)
-                            .ifPresent(problem -> report(owner, member, each, problem));
-                    if (values.own().contains(each) && seen.add(each)) {
-                        pending.add(each);
+                .forEach(storedClass -> {
+                    valueTypes
+                            .problemOf(storedClass)
+                            .ifPresent(problem ->
+                                    reportProblem(ownerClass, memberName, storedClass, problem));
+                    if (valueTypes.modelClasses().contains(storedClass)
+                            && visitedClasses.add(storedClass)) {
+                        pendingClasses.add(storedClass);
                     }
                 });
     }
 
     /// Reports a type that is not a value type: at the field that has this type, or at the
     /// declaration of the type if no field is involved.
-    private void report(Class<?> owner, String member, Class<?> type, TypeProblem problem) {
-        var atDeclaration = member.isEmpty() && values.own().contains(type);
+    private void reportProblem(
+            Class<?> ownerClass, String memberName, Class<?> type, TypeProblem problem) {
+        var reportAtDeclaration = memberName.isEmpty() && valueTypes.modelClasses().contains(type);
         var fieldSuffix =
-                member.isEmpty() ? "" : " in %s.%s".formatted(owner.getSimpleName(), member);
+                memberName.isEmpty()
+                        ? ""
+                        : " in %s.%s".formatted(ownerClass.getSimpleName(), memberName);
         errors.add(
                 new Mistake(
-                        problem.kind(),
-                        Mistake.Site.of(atDeclaration ? type : owner, member),
+                        problem.errorKind(),
+                        Mistake.Site.of(reportAtDeclaration ? type : ownerClass, memberName),
                         "%s, but found %s%s"
-                                .formatted(problem.rule(), type.getSimpleName(), fieldSuffix),
+                                .formatted(
+                                        problem.violatedRule(), type.getSimpleName(), fieldSuffix),
                         problem.remedy()));
     }
 
@@ -111,7 +119,7 @@ final class StateTypeCheck {
     /// they are checked where they are bound.
     static Stream<Class<?>> classesIn(Type type) {
         return switch (type) {
-            case Class<?> plain -> Stream.of(plain);
+            case Class<?> rawClass -> Stream.of(rawClass);
             case ParameterizedType parameterizedType ->
                     Stream.concat(
                             classesIn(parameterizedType.getRawType()),
@@ -130,12 +138,13 @@ final class StateTypeCheck {
                 checkStoredType(type, component.getName(), component.getGenericType());
             }
         } else if (!type.isEnum()) {
-            values.fieldsOf(type)
+            valueTypes
+                    .instanceFieldsOf(type)
                     .forEach(field ->
                             checkStoredType(type, field.getName(), field.getGenericType()));
-            classes.all().stream()
-                    .filter(each -> each != type && type.isAssignableFrom(each))
-                    .forEach(each -> checkStoredType(each, "", each));
+            modelClasses.allClasses().stream()
+                    .filter(subtype -> subtype != type && type.isAssignableFrom(subtype))
+                    .forEach(subtype -> checkStoredType(subtype, "", subtype));
         }
     }
 }

@@ -30,15 +30,16 @@ import java.util.stream.Stream;
 /// Finds the actions, claims and pictures declared outside the protocol class and its
 /// interfaces.
 ///
-/// @param included those added to the model, because they cannot belong to another protocol
-/// @param excluded those excluded from the model
-record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
+/// @param includedTypes those added to the model, because they cannot belong to another protocol
+/// @param exclusions those excluded from the model
+record UnnestedRecords(List<Class<?>> includedTypes, List<Exclusion> exclusions) {
 
     /// The kinds of record that a protocol declares.
-    private static final List<Class<?>> PARTS = List.of(Action.class, Claim.class, Picture.class);
+    private static final List<Class<?>> MODEL_ELEMENT_TYPES =
+            List.of(Action.class, Claim.class, Picture.class);
 
     /// The component types that only a protocol with hosts can provide.
-    private static final Set<Class<?>> HOST_COMPONENTS =
+    private static final Set<Class<?>> HOST_COMPONENT_TYPES =
             Set.of(
                     At.class,
                     Hosts.class,
@@ -51,61 +52,64 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
     /// An action, claim or picture that is excluded from the model, and the reason.
     record Exclusion(Class<?> type, String reason) {
 
-        Diagnostic warning(Sources sources) {
-            var kind =
-                    PARTS.stream()
-                            .filter(part -> part.isAssignableFrom(type))
-                            .map(part -> part.getSimpleName().toLowerCase(Locale.ROOT))
+        Diagnostic toWarning(Sources sources) {
+            var kindName =
+                    MODEL_ELEMENT_TYPES.stream()
+                            .filter(elementType -> elementType.isAssignableFrom(type))
+                            .map(elementType ->
+                                    elementType.getSimpleName().toLowerCase(Locale.ROOT))
                             .findFirst()
                             .orElseThrow();
             return sources.about(
                     type,
-                    "the %s %s is left out: %s".formatted(kind, type.getSimpleName(), reason));
+                    "the %s %s is left out: %s".formatted(kindName, type.getSimpleName(), reason));
         }
     }
 
     static UnnestedRecords of(ModelClasses classes) {
-        var protocol = classes.protocol();
-        var others =
-                classes.all().stream()
+        var protocol = classes.protocolClass();
+        var unrelatedProtocols =
+                classes.allClasses().stream()
                         .filter(ModelClasses::isProtocol)
                         .filter(type -> !type.isAssignableFrom(protocol))
                         .toList();
         var nestedTypes =
-                Stream.concat(Stream.of(protocol), others.stream())
+                Stream.concat(Stream.of(protocol), unrelatedProtocols.stream())
                         .flatMap(Model::parts)
                         .collect(Collectors.toSet());
         var otherProtocols =
-                others.stream().filter(type -> type.getEnclosingClass() == null).toList();
-        var names =
+                unrelatedProtocols.stream()
+                        .filter(type -> type.getEnclosingClass() == null)
+                        .toList();
+        var usedNames =
                 Model.parts(protocol)
-                        .filter(UnnestedRecords::isPart)
+                        .filter(UnnestedRecords::isModelElement)
                         .map(Class::getSimpleName)
                         .collect(Collectors.toCollection(HashSet::new));
         var includedTypes = new ArrayList<Class<?>>();
-        var excluded = new ArrayList<Exclusion>();
-        for (var type : classes.all()) {
-            if (!isPart(type) || nestedTypes.contains(type)) {
+        var exclusions = new ArrayList<Exclusion>();
+        for (var type : classes.allClasses()) {
+            if (!isModelElement(type) || nestedTypes.contains(type)) {
                 continue;
             }
             var enclosingClass = type.getEnclosingClass();
             boolean mentionsProtocol = mentionsTypesOf(type, protocol);
             if (!mentionsProtocol
-                    && others.stream()
-                            .anyMatch(other ->
-                                    !Specification.class.isAssignableFrom(other)
-                                            && mentionsTypesOf(type, other))) {
+                    && unrelatedProtocols.stream()
+                            .anyMatch(otherProtocol ->
+                                    !Specification.class.isAssignableFrom(otherProtocol)
+                                            && mentionsTypesOf(type, otherProtocol))) {
                 continue;
             }
-            if (!mentionsProtocol && !isUnambiguous(type, otherProtocols)) {
-                excluded.add(new Exclusion(type, ambiguityReason(protocol, otherProtocols)));
+            if (!mentionsProtocol && !hasUnambiguousOwner(type, otherProtocols)) {
+                exclusions.add(new Exclusion(type, ambiguityReason(protocol, otherProtocols)));
             } else if (enclosingClass != null && Action.class.isAssignableFrom(type)) {
-                excluded.add(
+                exclusions.add(
                         new Exclusion(type, wrongEnclosingTypeReason(protocol, enclosingClass)));
-            } else if (names.add(type.getSimpleName())) {
+            } else if (usedNames.add(type.getSimpleName())) {
                 includedTypes.add(type);
             } else {
-                excluded.add(
+                exclusions.add(
                         new Exclusion(
                                 type,
                                 ("%s already has an action, claim or picture with that"
@@ -113,11 +117,12 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                                         .formatted(protocol.getSimpleName())));
             }
         }
-        return new UnnestedRecords(List.copyOf(includedTypes), List.copyOf(excluded));
+        return new UnnestedRecords(List.copyOf(includedTypes), List.copyOf(exclusions));
     }
 
-    static boolean isPart(Class<?> type) {
-        return PARTS.stream().anyMatch(part -> part.isAssignableFrom(type))
+    static boolean isModelElement(Class<?> type) {
+        return MODEL_ELEMENT_TYPES.stream()
+                        .anyMatch(elementType -> elementType.isAssignableFrom(type))
                 && !Modifier.isAbstract(type.getModifiers())
                 && !type.isAnonymousClass()
                 && !type.isLocalClass();
@@ -126,14 +131,14 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
     /// Returns true if the fields or interfaces of a record refer to a type nested in the
     /// protocol. Returns false if the protocol is a specification, because other protocols
     /// refer to a specification's types too.
-    private static boolean mentionsTypesOf(Class<?> part, Class<?> protocol) {
+    private static boolean mentionsTypesOf(Class<?> recordType, Class<?> protocol) {
         if (Specification.class.isAssignableFrom(protocol)) {
             return false;
         }
         var protocolTypes = Model.parts(protocol).collect(Collectors.toSet());
         return Stream.concat(
-                        Arrays.stream(part.getGenericInterfaces()),
-                        Arrays.stream(part.getDeclaredFields()).map(Field::getGenericType))
+                        Arrays.stream(recordType.getGenericInterfaces()),
+                        Arrays.stream(recordType.getDeclaredFields()).map(Field::getGenericType))
                 .flatMap(StateTypeCheck::classesIn)
                 .anyMatch(protocolTypes::contains);
     }
@@ -141,7 +146,7 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
     /// Returns true if the type cannot belong to any of the other protocols. That is the case
     /// if there are none. It is also the case if the type involves hosts and they are all
     /// specifications, which have no hosts.
-    private static boolean isUnambiguous(Class<?> type, List<Class<?>> otherProtocols) {
+    private static boolean hasUnambiguousOwner(Class<?> type, List<Class<?>> otherProtocols) {
         return otherProtocols.isEmpty()
                 || (otherProtocols.stream().allMatch(Specification.class::isAssignableFrom)
                         && involvesHosts(type));
@@ -152,8 +157,8 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                 ? !SharedAction.class.isAssignableFrom(type)
                 : type.isRecord()
                         && Arrays.stream(type.getRecordComponents())
-                                .anyMatch(
-                                        component -> HOST_COMPONENTS.contains(component.getType()));
+                                .anyMatch(component ->
+                                        HOST_COMPONENT_TYPES.contains(component.getType()));
     }
 
     private static String ambiguityReason(Class<?> protocol, List<Class<?>> otherProtocols) {

@@ -26,33 +26,33 @@ public final class ClassPath {
 
     /// Returns the libraries that every model may use: the modelling API, JSpecify, Guava and
     /// PCollections.
-    public static List<Path> ofModels() {
+    public static List<Path> modelLibraries() {
         return Stream.of(Protocol.class, NullMarked.class, ImmutableList.class, PCollection.class)
-                .flatMap(type -> placeOf(type).stream())
+                .flatMap(type -> codeLocationOf(type).stream())
                 .distinct()
                 .toList();
     }
 
     /// The jar or folder that this class came from; nothing for a class of the JDK.
-    public static Optional<Path> placeOf(Class<?> type) {
-        var source = type.getProtectionDomain().getCodeSource();
-        if (source == null || source.getLocation() == null) {
+    public static Optional<Path> codeLocationOf(Class<?> type) {
+        var codeSource = type.getProtectionDomain().getCodeSource();
+        if (codeSource == null || codeSource.getLocation() == null) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Path.of(source.getLocation().toURI()));
+            return Optional.of(Path.of(codeSource.getLocation().toURI()));
         } catch (URISyntaxException e) {
             throw new LoadException(
                     "cannot locate the class %s: %s is not a valid folder or jar location"
-                            .formatted(type.getName(), source.getLocation()),
+                            .formatted(type.getName(), codeSource.getLocation()),
                     e);
         }
     }
 
     /// The class files in a jar or folder, by binary name.
-    public static Map<String, byte[]> classesIn(Path entry) {
-        return Files.isDirectory(entry)
-                ? Jar.classes(entry.resolve("."))
-                : Jar.withRoot(entry, Jar::classes);
+    public static Map<String, byte[]> classFilesIn(Path classPathEntry) {
+        return Files.isDirectory(classPathEntry)
+                ? Jar.classFilesUnder(classPathEntry.resolve("."))
+                : Jar.withRootFolder(classPathEntry, Jar::classFilesUnder);
     }
 }

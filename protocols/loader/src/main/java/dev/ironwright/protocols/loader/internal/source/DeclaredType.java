@@ -16,46 +16,52 @@ import java.util.stream.Stream;
 
 /// A type declaration in a parsed source file.
 ///
-/// @param name the binary name, as returned by [Class#getName]
-public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) {
+/// @param binaryName the binary name, as returned by [Class#getName]
+public record DeclaredType(
+        String binaryName, ParsedFile parsedFile, TypeDeclaration<?> declaration) {
 
     /// Returns the lines of the type, including its doc comment.
-    public Span span() {
-        var firstLine = DocComment.firstLine(in.file().lines(), ParsedFile.lineOf(tree));
-        return new Span(in.file(), firstLine, lastLineOf(tree));
+    public Span lineSpan() {
+        var firstLine =
+                DocComment.commentStartLine(
+                        parsedFile.file().lines(), ParsedFile.lineOf(declaration));
+        return new Span(parsedFile.file(), firstLine, lastLineOf(declaration));
     }
 
     /// The text of its doc comment.
-    public Optional<String> doc() {
-        return DocComment.textAbove(in.file().lines(), ParsedFile.lineOf(tree));
+    public Optional<String> docText() {
+        return DocComment.commentTextAbove(
+                parsedFile.file().lines(), ParsedFile.lineOf(declaration));
     }
 
     /// The lines of the member with this name: a component, field, method or constant.
-    public Optional<Span> span(String member) {
-        return member(member)
-                .map(node -> new Span(in.file(), ParsedFile.lineOf(node), lastLineOf(node)));
+    public Optional<Span> lineSpan(String memberName) {
+        return findMember(memberName)
+                .map(node ->
+                        new Span(parsedFile.file(), ParsedFile.lineOf(node), lastLineOf(node)));
     }
 
     /// Returns the line of a member's name, or of the type's name if there is no such member.
-    public int lineOfName(String member) {
-        var node = member(member).orElse(tree);
+    public int lineOfName(String memberName) {
+        var node = findMember(memberName).orElse(declaration);
         return ParsedFile.lineOf(
-                node instanceof NodeWithSimpleName<?> named ? named.getName() : node);
+                node instanceof NodeWithSimpleName<?> namedNode ? namedNode.getName() : node);
     }
 
     /// Returns the declaration of a member. Record components and enum constants take
     /// precedence over members of the body.
-    private Optional<Node> member(String name) {
-        var header =
-                switch (tree) {
+    private Optional<Node> findMember(String memberName) {
+        var headerMembers =
+                switch (declaration) {
                     case RecordDeclaration record -> record.getParameters().stream();
-                    case EnumDeclaration constants -> constants.getEntries().stream();
+                    case EnumDeclaration enumDeclaration -> enumDeclaration.getEntries().stream();
                     default -> Stream.<Node>empty();
                 };
-        var body = tree.getMembers().stream().flatMap(DeclaredType::namedNodes);
-        return Stream.<Node>concat(header, body)
+        var bodyMembers = declaration.getMembers().stream().flatMap(DeclaredType::namedNodes);
+        return Stream.<Node>concat(headerMembers, bodyMembers)
                 .filter(node ->
-                        node instanceof NodeWithSimpleName<?> n && n.getNameAsString().equals(name))
+                        node instanceof NodeWithSimpleName<?> namedNode
+                                && namedNode.getNameAsString().equals(memberName))
                 .findFirst();
     }
 
@@ -70,6 +76,6 @@ public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) 
     }
 
     private static int lastLineOf(Node node) {
-        return node.getEnd().map(end -> end.line).orElse(0);
+        return node.getEnd().map(endPosition -> endPosition.line).orElse(0);
     }
 }

@@ -15,18 +15,19 @@ public final class DocComment {
 
     private DocComment() {}
 
-    /// The line on which the comment above line `declarationLine` begins; `declarationLine` when there is none.
+    /// The line on which the comment above line `declarationLine` begins; `declarationLine` when
+    /// there is none.
     ///
     /// @param declarationLine the first line of the declaration with its annotations, from 1
-    static int firstLine(List<String> lines, int declarationLine) {
-        var commentStart = declarationLine;
-        while (commentStart > 1 && lines.get(commentStart - 2).strip().startsWith("///")) {
-            commentStart--;
+    static int commentStartLine(List<String> lines, int declarationLine) {
+        var startLine = declarationLine;
+        while (startLine > 1 && lines.get(startLine - 2).strip().startsWith("///")) {
+            startLine--;
         }
-        if (commentStart == declarationLine
-                && commentStart > 1
-                && lines.get(commentStart - 2).strip().endsWith("*/")) {
-            var openingLine = commentStart - 1;
+        if (startLine == declarationLine
+                && startLine > 1
+                && lines.get(startLine - 2).strip().endsWith("*/")) {
+            var openingLine = startLine - 1;
             while (openingLine > 1 && !lines.get(openingLine - 1).contains("/*")) {
                 openingLine--;
             }
@@ -34,14 +35,18 @@ public final class DocComment {
                     ? openingLine
                     : declarationLine;
         }
-        return commentStart;
+        return startLine;
     }
 
     /// The text of the comment above line `declarationLine`, without what marks it as a comment.
-    static Optional<String> textAbove(List<String> lines, int declarationLine) {
-        var comment = lines.subList(firstLine(lines, declarationLine) - 1, declarationLine - 1);
-        var text = comment.stream().map(DocComment::stripMarkers).collect(Collectors.joining("\n"));
-        return comment.isEmpty() ? Optional.empty() : Optional.of(text.strip());
+    static Optional<String> commentTextAbove(List<String> lines, int declarationLine) {
+        var commentLines =
+                lines.subList(commentStartLine(lines, declarationLine) - 1, declarationLine - 1);
+        var text =
+                commentLines.stream()
+                        .map(DocComment::stripMarkers)
+                        .collect(Collectors.joining("\n"));
+        return commentLines.isEmpty() ? Optional.empty() : Optional.of(text.strip());
     }
 
     private static String stripMarkers(String line) {
@@ -52,34 +57,36 @@ public final class DocComment {
 
     /// The first sentence of a comment, on one line.
     public static String firstSentence(String text) {
-        var paragraph = new ArrayList<String>();
+        var paragraphLines = new ArrayList<String>();
         for (var line : text.lines().toList()) {
             if (line.isBlank() || line.startsWith("@")) {
                 break;
             }
-            paragraph.add(line.strip());
+            paragraphLines.add(line.strip());
         }
-        var paragraphText = String.join(" ", paragraph);
-        var end = SENTENCE_END.matcher(paragraphText);
-        return end.find() ? paragraphText.substring(0, end.start() + 1) : paragraphText;
+        var paragraphText = String.join(" ", paragraphLines);
+        var sentenceEndMatcher = SENTENCE_END.matcher(paragraphText);
+        return sentenceEndMatcher.find()
+                ? paragraphText.substring(0, sentenceEndMatcher.start() + 1)
+                : paragraphText;
     }
 
     /// The comment of the top-level class with this name, found without parsing the text.
-    public static Optional<String> ofClass(List<String> lines, String simpleName) {
-        var declaration = "(\\w+ +)*class +" + simpleName + "\\b.*";
+    public static Optional<String> classDocText(List<String> lines, String simpleName) {
+        var declarationRegex = "(\\w+ +)*class +" + simpleName + "\\b.*";
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).matches(declaration)) {
-                return textAbove(lines, aboveAnnotations(lines, i + 1));
+            if (lines.get(i).matches(declarationRegex)) {
+                return commentTextAbove(lines, firstLineWithAnnotations(lines, i + 1));
             }
         }
         return Optional.empty();
     }
 
-    private static int aboveAnnotations(List<String> lines, int declarationLine) {
-        var commentStart = declarationLine;
-        while (commentStart > 1 && lines.get(commentStart - 2).startsWith("@")) {
-            commentStart--;
+    private static int firstLineWithAnnotations(List<String> lines, int declarationLine) {
+        var firstAnnotationLine = declarationLine;
+        while (firstAnnotationLine > 1 && lines.get(firstAnnotationLine - 2).startsWith("@")) {
+            firstAnnotationLine--;
         }
-        return commentStart;
+        return firstAnnotationLine;
     }
 }

@@ -16,9 +16,9 @@ import java.util.function.Function;
 
 /// The contents of a jar that contains a model.
 ///
-/// @param classes the class files by binary name, excluding libraries that Ironwright provides
+/// @param classFiles the class files by binary name, excluding libraries that Ironwright provides
 /// @param sources the Java files in the jar, if any
-public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
+public record Jar(Map<String, byte[]> classFiles, List<SourceFile> sources) {
 
     /// The packages that Ironwright provides. A jar's copies are ignored, because they would
     /// be incompatible with Ironwright's own classes.
@@ -30,21 +30,23 @@ public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
                     "org.pcollections.");
 
     public static Jar read(Path file) {
-        return withRoot(
+        return withRootFolder(
                 file,
                 root ->
                         new Jar(
-                                classes(root),
-                                SourceReader.below(root, SourceReader::isSource).stream()
+                                classFilesUnder(root),
+                                SourceReader.listFilesRecursively(root, SourceReader::isSource)
+                                        .stream()
                                         .filter(path -> !path.startsWith("/META-INF"))
-                                        .map(path -> SourceReader.read(path, nameIn(root, path)))
+                                        .map(path ->
+                                                SourceReader.read(path, relativeName(root, path)))
                                         .toList()));
     }
 
-    /// Opens a jar as a file system, and applies `reader` to its root folder.
-    static <T> T withRoot(Path jar, Function<Path, T> reader) {
-        try (var files = FileSystems.newFileSystem(jar)) {
-            return reader.apply(files.getPath("/"));
+    /// Opens a jar as a file system, and applies `rootReader` to its root folder.
+    static <T> T withRootFolder(Path jar, Function<Path, T> rootReader) {
+        try (var jarFileSystem = FileSystems.newFileSystem(jar)) {
+            return rootReader.apply(jarFileSystem.getPath("/"));
         } catch (NoSuchFileException e) {
             throw new LoadException("no such file: " + jar, e);
         } catch (IOException | ProviderNotFoundException e) {
@@ -56,31 +58,34 @@ public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
     }
 
     /// The class files below the root of a jar or folder, by binary name.
-    static Map<String, byte[]> classes(Path root) {
-        var classes = new HashMap<String, byte[]>();
-        for (var path : SourceReader.below(root, Jar::isClass)) {
-            var file = nameIn(root, path);
-            var name = file.substring(0, file.length() - ".class".length()).replace('/', '.');
-            if (PROVIDED_PACKAGES.stream().noneMatch(name::startsWith)) {
-                classes.put(name, bytes(path));
+    static Map<String, byte[]> classFilesUnder(Path root) {
+        var classFiles = new HashMap<String, byte[]>();
+        for (var path : SourceReader.listFilesRecursively(root, Jar::isClassFile)) {
+            var relativeName = relativeName(root, path);
+            var binaryName =
+                    relativeName
+                            .substring(0, relativeName.length() - ".class".length())
+                            .replace('/', '.');
+            if (PROVIDED_PACKAGES.stream().noneMatch(binaryName::startsWith)) {
+                classFiles.put(binaryName, readBytes(path));
             }
         }
-        return classes;
+        return classFiles;
     }
 
     /// Returns true for a class file, except `module-info.class` and the version-specific
     /// classes under `META-INF`.
-    private static boolean isClass(Path path) {
+    private static boolean isClassFile(Path path) {
         return path.toString().endsWith(".class")
                 && !path.endsWith("module-info.class")
                 && !path.startsWith("/META-INF");
     }
 
-    private static String nameIn(Path root, Path path) {
+    private static String relativeName(Path root, Path path) {
         return root.relativize(path).toString().replace(root.getFileSystem().getSeparator(), "/");
     }
 
-    private static byte[] bytes(Path path) {
+    private static byte[] readBytes(Path path) {
         try {
             return Files.readAllBytes(path);
         } catch (IOException e) {

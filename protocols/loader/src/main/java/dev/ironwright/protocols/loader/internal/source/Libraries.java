@@ -4,22 +4,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The compiled code that a model may use in addition to [ClassPath#ofModels].
+/// The compiled code that a model may use in addition to [ClassPath#modelLibraries].
 ///
-/// @param provided entries that this process has on its own class path
-/// @param added entries that the model's class loader must load
-public record Libraries(List<Path> provided, List<Path> added) {
+/// @param processClassPath entries that this process has on its own class path
+/// @param addedClassPath entries that the model's class loader must load
+public record Libraries(List<Path> processClassPath, List<Path> addedClassPath) {
 
-    public static Libraries ofProcess(List<Path> entries) {
-        return new Libraries(entries, List.of());
+    public static Libraries onProcessClassPath(List<Path> classPathEntries) {
+        return new Libraries(classPathEntries, List.of());
     }
 
-    public static Libraries ofUser(List<Path> entries) {
+    public static Libraries addedByUser(List<Path> classPathEntries) {
         return new Libraries(
-                List.of(), entries.stream().map(it -> it.toAbsolutePath().normalize()).toList());
+                List.of(),
+                classPathEntries.stream()
+                        .map(entry -> entry.toAbsolutePath().normalize())
+                        .toList());
     }
 
-    public List<Path> all() {
-        return Stream.concat(provided.stream(), added.stream()).toList();
+    public List<Path> allEntries() {
+        return Stream.concat(processClassPath.stream(), addedClassPath.stream()).toList();
     }
 }

@@ -24,20 +24,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A Java file and its syntax tree, which may be incomplete after a parse error.
-public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> problems) {
+public record ParsedFile(
+        SourceFile file, CompilationUnit compilationUnit, List<Problem> parseProblems) {
 
     /// Caches parsed files, because an edit or variant leaves most of them unchanged. The
     /// trees are never modified.
-    private static final Cache<SourceFile, ParsedFile> CACHE =
+    private static final Cache<SourceFile, ParsedFile> PARSE_CACHE =
             CacheBuilder.newBuilder().maximumSize(64).softValues().build();
 
     public static ParsedFile of(SourceFile file) {
-        var cachedFile = CACHE.getIfPresent(file);
+        var cachedFile = PARSE_CACHE.getIfPresent(file);
         if (cachedFile != null) {
             return cachedFile;
         }
         var parsedFile = parse(file);
-        CACHE.put(file, parsedFile);
+        PARSE_CACHE.put(file, parsedFile);
         return parsedFile;
     }
 
@@ -46,21 +47,24 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
                 new ParserConfiguration()
                         .setLanguageLevel(LanguageLevel.JAVA_25)
                         .setAttributeComments(false);
-        var result = new JavaParser(configuration).parse(file.text());
-        var unit = result.getResult().orElseGet(CompilationUnit::new);
+        var parseResult = new JavaParser(configuration).parse(file.text());
+        var compilationUnit = parseResult.getResult().orElseGet(CompilationUnit::new);
         // A tree would otherwise create its printer lazily, which is not thread-safe.
-        unit.printer(new DefaultPrettyPrinter());
-        return new ParsedFile(file, unit, result.getProblems());
+        compilationUnit.printer(new DefaultPrettyPrinter());
+        return new ParsedFile(file, compilationUnit, parseResult.getProblems());
     }
 
     /// The file's package; empty when it names none.
     public String packageName() {
-        return unit.getPackageDeclaration().map(NodeWithName::getNameAsString).orElse("");
+        return compilationUnit
+                .getPackageDeclaration()
+                .map(NodeWithName::getNameAsString)
+                .orElse("");
     }
 
     /// The top-level types and those nested in them; not the local ones, which nobody names.
-    public List<DeclaredType> types() {
-        return unit.stream()
+    public List<DeclaredType> declaredTypes() {
+        return compilationUnit.stream()
                 .filter(ParsedFile::isNamedType)
                 .<TypeDeclaration<?>>map(node -> (TypeDeclaration<?>) node)
                 .map(type -> new DeclaredType(binaryName(type), this, type))
@@ -70,7 +74,7 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
     private static boolean isNamedType(Node node) {
         return node instanceof TypeDeclaration<?> type
                 && type.getParentNode()
-                        .filter(in -> in instanceof CompilationUnit || isNamedType(in))
+                        .filter(parent -> parent instanceof CompilationUnit || isNamedType(parent))
                         .isPresent();
     }
 
@@ -78,24 +82,24 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
         var name = ((TypeDeclaration<?>) type).getNameAsString();
         return type.getParentNode()
                 .filter(TypeDeclaration.class::isInstance)
-                .map(in -> binaryName(in) + "$" + name)
+                .map(parent -> binaryName(parent) + "$" + name)
                 .orElse(packageName().isEmpty() ? name : packageName() + "." + name);
     }
 
     /// Returns the location of a node: its innermost named type, its member and its line.
     public Mistake.Site siteOf(Node node) {
-        var type =
+        var typeName =
                 selfAndAncestors(node)
                         .filter(ParsedFile::isNamedType)
                         .findFirst()
                         .map(this::binaryName);
-        var member =
+        var memberNode =
                 selfAndAncestors(node)
-                        .takeWhile(each -> !isNamedType(each))
-                        .reduce((_, outer) -> outer);
+                        .takeWhile(ancestor -> !isNamedType(ancestor))
+                        .reduce((_, outerNode) -> outerNode);
         return new Mistake.Site(
-                type.orElse(""),
-                member.map(ParsedFile::nameOf).orElse(""),
+                typeName.orElse(""),
+                memberNode.map(ParsedFile::nameOf).orElse(""),
                 lineOf(node),
                 Optional.empty(),
                 Optional.empty());
@@ -108,7 +112,7 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
     private static String nameOf(Node member) {
         return switch (member) {
             case FieldDeclaration field -> field.getVariable(0).getNameAsString();
-            case NodeWithSimpleName<?> named -> named.getNameAsString();
+            case NodeWithSimpleName<?> namedNode -> namedNode.getNameAsString();
             default -> "";
         };
     }
@@ -116,26 +120,29 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
     /// Returns the ancestors of a node, innermost first.
     public static Stream<Node> ancestors(Node node) {
         return Stream.iterate(
-                        node.getParentNode(), Optional::isPresent, n -> n.get().getParentNode())
+                        node.getParentNode(),
+                        Optional::isPresent,
+                        ancestor -> ancestor.get().getParentNode())
                 .flatMap(Optional::stream);
     }
 
     static int lineOf(Node node) {
-        return node.getBegin().map(begin -> begin.line).orElse(0);
+        return node.getBegin().map(beginPosition -> beginPosition.line).orElse(0);
     }
 
     /// Returns a warning if the file could not be parsed. The parser does not support all
     /// syntax that javac does.
-    public Optional<Diagnostic> problem() {
-        return problems.stream().findFirst().map(this::notScannedWarning);
+    public Optional<Diagnostic> parseWarning() {
+        return parseProblems.stream().findFirst().map(this::notScannedWarning);
     }
 
     private Diagnostic notScannedWarning(Problem problem) {
-        var begin = problem.getLocation().flatMap(TokenRange::toRange).map(range -> range.begin);
+        var beginPosition =
+                problem.getLocation().flatMap(TokenRange::toRange).map(range -> range.begin);
         return Diagnostic.of(
                 file,
-                begin.map(at -> at.line).orElse(0),
-                begin.map(at -> at.column).orElse(0),
+                beginPosition.map(position -> position.line).orElse(0),
+                beginPosition.map(position -> position.column).orElse(0),
                 "this file was not scanned for clocks, randomness, input and output"
                         + " because the scanner cannot parse this syntax. If this is a local"
                         + " enum, make it a member of the class.");

@@ -21,40 +21,44 @@ public final class SourceOutline {
 
     /// A declared type.
     ///
-    /// @param supertypes simple names
-    /// @param components the tokens of a record's component list
-    public record Type(
-            String name, boolean topLevel, Set<String> supertypes, Set<String> components) {}
+    /// @param supertypeNames simple names
+    /// @param componentTokens the tokens of a record's component list
+    public record TypeOutline(
+            String name,
+            boolean isTopLevel,
+            Set<String> supertypeNames,
+            Set<String> componentTokens) {}
 
     private final SourceFile file;
-    private final List<Type> types = new ArrayList<>();
+    private final List<TypeOutline> types = new ArrayList<>();
     private final List<String> imports = new ArrayList<>();
-    private final Set<String> names = new LinkedHashSet<>();
+    private final Set<String> mentionedNames = new LinkedHashSet<>();
     private String packageName = "";
-    private int depth;
-    private final boolean balanced;
+    private int braceDepth;
+    private final boolean hasBalancedBraces;
 
     public SourceOutline(SourceFile file) {
         this.file = file;
-        var tokens = tokens(file.text());
-        balanced = Collections.frequency(tokens, "{") == Collections.frequency(tokens, "}");
-        if (!balanced) {
+        var tokens = tokenize(file.text());
+        hasBalancedBraces =
+                Collections.frequency(tokens, "{") == Collections.frequency(tokens, "}");
+        if (!hasBalancedBraces) {
             // An unclosed comment may extend to the end of a later one and hide a declaration.
-            tokens = tokens(UNCLOSED_COMMENT.matcher(file.text()).replaceAll(" "));
+            tokens = tokenize(UNCLOSED_COMMENT.matcher(file.text()).replaceAll(" "));
         }
         for (int i = 0; i < tokens.size(); i++) {
             var token = tokens.get(i);
             var nextToken = i + 1 < tokens.size() ? tokens.get(i + 1) : ";";
             switch (token) {
-                case "{" -> depth++;
-                case "}" -> depth--;
+                case "{" -> braceDepth++;
+                case "}" -> braceDepth--;
                 case "package" -> packageName = isName(nextToken) ? nextToken : "";
                 case "import" -> imports.add(nextToken);
                 default -> {
                     if (TYPE_KEYWORDS.contains(token) && isName(nextToken)) {
-                        types.add(type(nextToken, tokens.subList(i + 2, tokens.size())));
+                        types.add(parseTypeHeader(nextToken, tokens.subList(i + 2, tokens.size())));
                     } else if (isName(token)) {
-                        names.add(token);
+                        mentionedNames.add(token);
                     }
                 }
             }
@@ -69,7 +73,7 @@ public final class SourceOutline {
         return packageName;
     }
 
-    public List<Type> types() {
+    public List<TypeOutline> types() {
         return types;
     }
 
@@ -79,31 +83,31 @@ public final class SourceOutline {
     }
 
     /// The simple and qualified names outside comments and literals.
-    public Set<String> names() {
-        return names;
+    public Set<String> mentionedNames() {
+        return mentionedNames;
     }
 
     public List<String> topLevelNames() {
-        return types.stream().filter(Type::topLevel).map(Type::name).toList();
+        return types.stream().filter(TypeOutline::isTopLevel).map(TypeOutline::name).toList();
     }
 
-    public boolean declares(String simpleName) {
+    public boolean declaresType(String simpleName) {
         return types.stream().anyMatch(type -> type.name.equals(simpleName));
     }
 
     public boolean hasBalancedBraces() {
-        return balanced;
+        return hasBalancedBraces;
     }
 
-    private Type type(String name, List<String> header) {
-        var supertypes = new HashSet<String>();
-        var components = new HashSet<String>();
+    private TypeOutline parseTypeHeader(String name, List<String> headerTokens) {
+        var supertypeNames = new HashSet<String>();
+        var componentTokens = new HashSet<String>();
         int angleDepth = 0;
         int parenthesisDepth = 0;
-        boolean inherits = false;
-        for (var token : header) {
-            boolean body = token.equals("{") && (inherits || parenthesisDepth <= 0);
-            if (body || token.equals(";") || token.equals("permits")) {
+        boolean isInSupertypeList = false;
+        for (var token : headerTokens) {
+            boolean startsBody = token.equals("{") && (isInSupertypeList || parenthesisDepth <= 0);
+            if (startsBody || token.equals(";") || token.equals("permits")) {
                 break;
             }
             switch (token) {
@@ -111,21 +115,21 @@ public final class SourceOutline {
                 case ">" -> angleDepth--;
                 case "(" -> parenthesisDepth++;
                 case ")" -> parenthesisDepth--;
-                case "extends" -> inherits |= angleDepth == 0;
+                case "extends" -> isInSupertypeList |= angleDepth == 0;
                 case "implements" -> {
-                    inherits = true;
+                    isInSupertypeList = true;
                     angleDepth = 0;
                 }
                 default -> {
-                    if (inherits && angleDepth == 0 && isName(token)) {
-                        supertypes.add(token.substring(token.lastIndexOf('.') + 1));
+                    if (isInSupertypeList && angleDepth == 0 && isName(token)) {
+                        supertypeNames.add(token.substring(token.lastIndexOf('.') + 1));
                     } else if (parenthesisDepth > 0) {
-                        components.add(token);
+                        componentTokens.add(token);
                     }
                 }
             }
         }
-        return new Type(name, depth <= 0, supertypes, components);
+        return new TypeOutline(name, braceDepth <= 0, supertypeNames, componentTokens);
     }
 
     private static boolean isName(String token) {
@@ -133,18 +137,18 @@ public final class SourceOutline {
     }
 
     /// Splits the text into qualified names and single characters.
-    private static List<String> tokens(String text) {
+    private static List<String> tokenize(String text) {
         var tokens = new ArrayList<String>();
         int offset = 0;
         while (offset < text.length()) {
-            int end = endOfIgnored(text, offset);
-            if (end == offset) {
-                while (end < text.length()
-                        && Character.isJavaIdentifierPart(text.codePointAt(end))) {
-                    end = text.offsetByCodePoints(end, 1);
+            int endOffset = skipIgnoredText(text, offset);
+            if (endOffset == offset) {
+                while (endOffset < text.length()
+                        && Character.isJavaIdentifierPart(text.codePointAt(endOffset))) {
+                    endOffset = text.offsetByCodePoints(endOffset, 1);
                 }
-                end = Math.max(end, offset + 1);
-                var token = text.substring(offset, end);
+                endOffset = Math.max(endOffset, offset + 1);
+                var token = text.substring(offset, endOffset);
                 boolean continuesName =
                         !tokens.isEmpty()
                                 && (token.equals(".")
@@ -152,7 +156,7 @@ public final class SourceOutline {
                                         : isName(token) && tokens.getLast().endsWith("."));
                 tokens.add(continuesName ? tokens.removeLast() + token : token);
             }
-            offset = end;
+            offset = endOffset;
         }
         return tokens;
     }
@@ -160,34 +164,37 @@ public final class SourceOutline {
     /// Skips the whitespace character, comment or literal at `offset`, and returns the offset
     /// after it. Returns `offset` if there is nothing to skip. If a comment or literal is
     /// never closed, skips only its opening delimiter.
-    private static int endOfIgnored(String text, int offset) {
-        char first = text.charAt(offset);
-        if (first == '"' || first == '\'') {
+    private static int skipIgnoredText(String text, int offset) {
+        char firstChar = text.charAt(offset);
+        if (firstChar == '"' || firstChar == '\'') {
             return endOfLiteral(
                     text,
                     offset,
-                    text.startsWith("\"\"\"", offset) ? "\"\"\"" : String.valueOf(first));
+                    text.startsWith("\"\"\"", offset) ? "\"\"\"" : String.valueOf(firstChar));
         }
         if (text.startsWith("/*", offset)) {
             return Math.max(offset, text.indexOf("*/", offset + 2)) + 2;
         }
         if (text.startsWith("//", offset)) {
-            int end = offset;
-            while (end < text.length() && !isLineEnd(text.charAt(end))) {
-                end++;
+            int endOffset = offset;
+            while (endOffset < text.length() && !isLineEnd(text.charAt(endOffset))) {
+                endOffset++;
             }
-            return end;
+            return endOffset;
         }
-        return Character.isWhitespace(first) || Character.isSpaceChar(first) ? offset + 1 : offset;
+        return Character.isWhitespace(firstChar) || Character.isSpaceChar(firstChar)
+                ? offset + 1
+                : offset;
     }
 
     private static int endOfLiteral(String text, int offset, String quote) {
-        int end = offset + quote.length();
-        while (end < text.length() && (quote.length() > 1 || !isLineEnd(text.charAt(end)))) {
-            if (text.startsWith(quote, end)) {
-                return end + quote.length();
+        int endOffset = offset + quote.length();
+        while (endOffset < text.length()
+                && (quote.length() > 1 || !isLineEnd(text.charAt(endOffset)))) {
+            if (text.startsWith(quote, endOffset)) {
+                return endOffset + quote.length();
             }
-            end += text.charAt(end) == '\\' ? 2 : 1;
+            endOffset += text.charAt(endOffset) == '\\' ? 2 : 1;
         }
         return offset + quote.length();
     }

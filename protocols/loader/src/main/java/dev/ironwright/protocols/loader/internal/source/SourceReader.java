@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /// Reads source files and folders, and reports I/O and encoding errors as [LoadException]s.
 public final class SourceReader {
 
-    private static final Pattern PROTOCOL =
+    private static final Pattern IMPLEMENTS_PROTOCOL =
             Pattern.compile("\\bimplements\\b[^{]*\\bProtocol\\s*<");
 
     /// Supplies the contents of a file.
@@ -39,105 +39,112 @@ public final class SourceReader {
         return read(file, file.toString());
     }
 
-    public static SourceFile read(Path file, String name) {
-        return read(name, () -> Files.readAllBytes(file));
+    public static SourceFile read(Path file, String fileName) {
+        return read(fileName, () -> Files.readAllBytes(file));
     }
 
-    public static SourceFile read(String name, ByteSource file) {
+    public static SourceFile read(String fileName, ByteSource byteSource) {
         try {
-            return new SourceFile(name, TextFile.decode(file.read()));
+            return new SourceFile(fileName, TextFile.decode(byteSource.read()));
         } catch (NoSuchFileException e) {
-            throw new LoadException("no such file: " + name, e);
+            throw new LoadException("no such file: " + fileName, e);
         } catch (UndecodableException e) {
             throw new LoadException(
-                    "the file cannot be read: %s, %s".formatted(name, e.getMessage()),
-                    List.of(new Diagnostic(name, e.line(), e.column(), e.rule(), "")));
+                    "the file cannot be read: %s, %s".formatted(fileName, e.getMessage()),
+                    List.of(new Diagnostic(fileName, e.line(), e.column(), e.rule(), "")));
         } catch (IOException e) {
             throw new LoadException(
                     "the file cannot be read: %s (%s); check its permissions"
-                            .formatted(name, e.getMessage()),
+                            .formatted(fileName, e.getMessage()),
                     e);
         }
     }
 
     /// The name of a Java file without its ending.
-    static String stem(Path javaFile) {
-        var name = String.valueOf(javaFile.getFileName());
-        return name.substring(0, name.length() - ".java".length());
+    static String baseName(Path javaFile) {
+        var fileName = String.valueOf(javaFile.getFileName());
+        return fileName.substring(0, fileName.length() - ".java".length());
     }
 
     /// Returns the Java files in a folder and its subfolders, with the protocol's file first.
     ///
     /// For a Maven or Gradle project, only the main sources are read, because its tests need
     /// libraries that a model cannot use.
-    public static List<SourceFile> sources(Path folder) {
-        var main = folder.resolve("src/main/java");
+    public static List<SourceFile> readSources(Path folder) {
+        var mainSourceFolder = folder.resolve("src/main/java");
         // Appending "." makes the walk follow a symbolic link to the folder.
-        var paths =
-                below(
-                                (Files.isDirectory(main) ? main : folder).resolve("."),
+        var sourceFiles =
+                listFilesRecursively(
+                                (Files.isDirectory(mainSourceFolder) ? mainSourceFolder : folder)
+                                        .resolve("."),
                                 SourceReader::isSource)
                         .stream()
                         .map(file -> read(file, file.normalize().toString()))
-                        .sorted(Comparator.comparing(file -> !PROTOCOL.matcher(file.text()).find()))
+                        .sorted(
+                                Comparator.comparing(
+                                        file -> !IMPLEMENTS_PROTOCOL.matcher(file.text()).find()))
                         .toList();
-        if (paths.isEmpty()) {
+        if (sourceFiles.isEmpty()) {
             throw new LoadException(
                     "the folder %s contains no .java files; specify the folder that"
                                     .formatted(folder)
                             + " contains the model's source");
         }
-        return paths;
+        return sourceFiles;
     }
 
     /// The files of the variants of a Java file: `Paxos.forgets-vote.variant` beside `Paxos.java`;
     /// those of a folder: any in it.
-    public static List<SourceFile> variants(Path model) {
-        return Files.isDirectory(model)
-                ? inside(model, SourceReader::isVariant).stream().map(SourceReader::read).toList()
-                : variantsBeside(model);
+    public static List<SourceFile> readVariants(Path modelPath) {
+        return Files.isDirectory(modelPath)
+                ? listFiles(modelPath, SourceReader::isVariant).stream()
+                        .map(SourceReader::read)
+                        .toList()
+                : readSiblingVariants(modelPath);
     }
 
-    private static List<SourceFile> variantsBeside(Path javaFile) {
-        var stem = stem(javaFile) + ".";
-        return inside(javaFile.resolveSibling(""), SourceReader::isVariant).stream()
-                .filter(file -> String.valueOf(file.getFileName()).startsWith(stem))
+    private static List<SourceFile> readSiblingVariants(Path javaFile) {
+        var variantNamePrefix = baseName(javaFile) + ".";
+        return listFiles(javaFile.resolveSibling(""), SourceReader::isVariant).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(variantNamePrefix))
                 .map(SourceReader::read)
                 .toList();
     }
 
     static boolean isVariant(Path file) {
-        return isVariant(nameOf(file)) && !Files.isDirectory(file);
+        return isVariant(fileNameOf(file)) && !Files.isDirectory(file);
     }
 
     /// Returns whether a file name, without its folder, is that of a variant.
-    public static boolean isVariant(String name) {
-        return isVisible(name) && name.endsWith(".variant");
+    public static boolean isVariant(String fileName) {
+        return isVisible(fileName) && fileName.endsWith(".variant");
     }
 
     /// Returns true for a Java file, except `module-info.java` and `package-info.java`.
     public static boolean isSource(Path file) {
-        return isSource(nameOf(file)) && !Files.isDirectory(file);
+        return isSource(fileNameOf(file)) && !Files.isDirectory(file);
     }
 
     /// Returns whether a file name, without its folder, is that of a Java class.
-    public static boolean isSource(String name) {
-        var lowerCase = name.toLowerCase(Locale.ROOT);
-        return isVisible(name) && lowerCase.endsWith(".java") && !lowerCase.endsWith("-info.java");
+    public static boolean isSource(String fileName) {
+        var lowerCaseName = fileName.toLowerCase(Locale.ROOT);
+        return isVisible(fileName)
+                && lowerCaseName.endsWith(".java")
+                && !lowerCaseName.endsWith("-info.java");
     }
 
     /// Returns false for hidden files, such as the Emacs lock `.#Lock.java`, which is often a
     /// dangling link, or the macOS metadata file `._Lock.java`.
-    private static boolean isVisible(String name) {
-        return !name.startsWith(".");
+    private static boolean isVisible(String fileName) {
+        return !fileName.startsWith(".");
     }
 
-    private static String nameOf(Path file) {
+    private static String fileNameOf(Path file) {
         return String.valueOf(file.getFileName());
     }
 
     /// Returns the matching files directly in a folder, sorted.
-    public static List<Path> inside(Path folder, Predicate<Path> filter) {
+    public static List<Path> listFiles(Path folder, Predicate<Path> filter) {
         try (var files = Files.list(folder)) {
             return files.filter(filter).sorted().toList();
         } catch (IOException e) {
@@ -146,14 +153,14 @@ public final class SourceReader {
     }
 
     /// Returns the matching files in a folder and its visible subfolders, sorted.
-    public static List<Path> below(Path folder, Predicate<Path> filter) {
-        var paths = new ArrayList<Path>();
+    public static List<Path> listFilesRecursively(Path folder, Predicate<Path> filter) {
+        var matchingPaths = new ArrayList<Path>();
         try {
-            Files.walkFileTree(folder, new Collector(folder, filter, paths));
+            Files.walkFileTree(folder, new FileCollector(folder, filter, matchingPaths));
         } catch (IOException e) {
             throw unreadableFolderError(folder, e);
         }
-        return paths.stream().sorted().toList();
+        return matchingPaths.stream().sorted().toList();
     }
 
     private static LoadException unreadableFolderError(Path folder, IOException cause) {
@@ -163,16 +170,16 @@ public final class SourceReader {
                 cause);
     }
 
-    private static final class Collector extends SimpleFileVisitor<Path> {
+    private static final class FileCollector extends SimpleFileVisitor<Path> {
 
         private final Path root;
         private final Predicate<Path> filter;
-        private final List<Path> paths;
+        private final List<Path> matchingPaths;
 
-        Collector(Path root, Predicate<Path> filter, List<Path> paths) {
+        FileCollector(Path root, Predicate<Path> filter, List<Path> matchingPaths) {
             this.root = root;
             this.filter = filter;
-            this.paths = paths;
+            this.matchingPaths = matchingPaths;
         }
 
         @Override
@@ -186,7 +193,7 @@ public final class SourceReader {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (filter.test(file)) {
-                paths.add(file);
+                matchingPaths.add(file);
             }
             return FileVisitResult.CONTINUE;
         }

@@ -28,43 +28,43 @@ import javax.lang.model.SourceVersion;
 public final class SourceTree {
 
     /// Limits the scan of a root that is not named like a source root, such as a home folder.
-    private static final int MAX_FOLDERS = 2_000;
+    private static final int MAX_SCANNED_FOLDERS = 2_000;
 
     private final SourceOutline main;
     private final Path folder;
-    private final List<Path> roots = new ArrayList<>();
-    private final Map<Path, SourceOutline> outlines = new HashMap<>();
-    private final Map<Path, List<SourceOutline>> folders = new HashMap<>();
-    private final Map<String, Map<String, SourceOutline>> packages = new HashMap<>();
-    private final Map<SourceOutline, Set<SourceOutline>> references = new HashMap<>();
-    private final Map<SourceFile, LoadException> undecodable = new HashMap<>();
+    private final List<Path> sourceRoots = new ArrayList<>();
+    private final Map<Path, SourceOutline> outlinesByPath = new HashMap<>();
+    private final Map<Path, List<SourceOutline>> outlinesByFolder = new HashMap<>();
+    private final Map<String, Map<String, SourceOutline>> typeFilesByPackage = new HashMap<>();
+    private final Map<SourceOutline, Set<SourceOutline>> referencesByFile = new HashMap<>();
+    private final Map<SourceFile, LoadException> decodingFailures = new HashMap<>();
     private final List<SourceOutline> initialFiles;
     private final List<Diagnostic> warnings = new ArrayList<>();
 
     /// @param files take precedence over other declarations; the first locates the project
     public SourceTree(List<SourceFile> files) {
-        initialFiles = files.stream().map(this::outline).toList();
+        initialFiles = files.stream().map(this::outlineOf).toList();
         main = initialFiles.getFirst();
         folder = Path.of(main.file().name()).resolveSibling("");
-        var root = absolute(folder);
+        var root = absolutePathOf(folder);
         if (!main.packageName().isEmpty() && root.endsWith(main.packageName().replace('.', '/'))) {
             root = root.resolve(main.packageName().replaceAll("[^.]+\\.?", "../")).normalize();
         }
-        roots.add(root);
+        sourceRoots.add(root);
         if (root.endsWith("java") && root.resolve("../..").normalize().endsWith("src")) {
             var otherSourceSet = root.endsWith("main/java") ? "test" : "main";
-            roots.add(root.resolve("../../" + otherSourceSet + "/java").normalize());
+            sourceRoots.add(root.resolve("../../" + otherSourceSet + "/java").normalize());
         }
     }
 
-    private static Path absolute(Path path) {
+    private static Path absolutePathOf(Path path) {
         return path.toAbsolutePath().normalize();
     }
 
-    public SourceOutline outline(SourceFile file) {
+    public SourceOutline outlineOf(SourceFile file) {
         var cachedOutline =
-                outlines.computeIfAbsent(
-                        absolute(Path.of(file.name())), _ -> new SourceOutline(file));
+                outlinesByPath.computeIfAbsent(
+                        absolutePathOf(Path.of(file.name())), _ -> new SourceOutline(file));
         return cachedOutline.file().text().equals(file.text())
                 ? cachedOutline
                 : new SourceOutline(file);
@@ -72,14 +72,15 @@ public final class SourceTree {
 
     /// Throws a [LoadException] if the file is not in a supported encoding.
     public void requireDecodable(SourceFile file) {
-        var failure = undecodable.get(file);
+        var failure = decodingFailures.get(file);
         if (failure != null) {
             throw failure;
         }
     }
 
-    public boolean isGiven(SourceFile file) {
-        return initialFiles.stream().anyMatch(it -> it.file().name().equals(file.name()));
+    public boolean isInitialFile(SourceFile file) {
+        return initialFiles.stream()
+                .anyMatch(initialFile -> initialFile.file().name().equals(file.name()));
     }
 
     /// The files and folders that could not be scanned.
@@ -88,78 +89,88 @@ public final class SourceTree {
     }
 
     /// The files in the first file's folder, whatever their package.
-    public List<SourceOutline> siblings() {
+    public List<SourceOutline> siblingFiles() {
         return outlinesIn(folder);
     }
 
     /// Whether this is a test source while the first file is a main source.
     public boolean isTestOnly(SourceOutline file) {
-        return roots.size() > 1
-                && roots.getLast().endsWith("test/java")
-                && absolute(Path.of(file.file().name())).startsWith(roots.getLast());
+        return sourceRoots.size() > 1
+                && sourceRoots.getLast().endsWith("test/java")
+                && absolutePathOf(Path.of(file.file().name())).startsWith(sourceRoots.getLast());
     }
 
     /// The files of a package, by the simple names of their top-level types.
-    public Map<String, SourceOutline> types(String packageName) {
-        return packages.computeIfAbsent(packageName, this::readPackage);
+    public Map<String, SourceOutline> filesByTypeName(String packageName) {
+        return typeFilesByPackage.computeIfAbsent(packageName, this::readPackage);
     }
 
-    private Map<String, SourceOutline> readPackage(String name) {
+    private Map<String, SourceOutline> readPackage(String packageName) {
         var files = new ArrayList<>(initialFiles);
-        files.addAll(siblings());
+        files.addAll(siblingFiles());
         try {
-            roots.forEach(root -> files.addAll(outlinesIn(root.resolve(name.replace('.', '/')))));
+            sourceRoots.forEach(
+                    root -> files.addAll(outlinesIn(root.resolve(packageName.replace('.', '/')))));
         } catch (InvalidPathException _) {
             // This file system cannot have a folder for the package.
         }
-        files.removeIf(file -> !file.packageName().equals(name));
-        var types = new LinkedHashMap<String, SourceOutline>();
+        files.removeIf(file -> !file.packageName().equals(packageName));
+        var filesByTypeName = new LinkedHashMap<String, SourceOutline>();
         for (var file : files) {
             file.topLevelNames().stream()
-                    .filter(type ->
+                    .filter(typeName ->
                             initialFiles.contains(file)
-                                    || file.file().simpleName().equals(type + ".java"))
-                    .forEach(type -> types.putIfAbsent(type, file));
+                                    || file.file().simpleName().equals(typeName + ".java"))
+                    .forEach(typeName -> filesByTypeName.putIfAbsent(typeName, file));
         }
-        files.forEach(file -> file.topLevelNames().forEach(type -> types.putIfAbsent(type, file)));
-        return types;
+        files.forEach(file ->
+                file.topLevelNames()
+                        .forEach(typeName -> filesByTypeName.putIfAbsent(typeName, file)));
+        return filesByTypeName;
     }
 
     /// All files that can refer to the given ones. No package can refer to the unnamed package.
-    public Set<SourceOutline> scan(List<SourceFile> files) {
-        var allFiles = new LinkedHashSet<>(siblings());
-        allFiles.addAll(types(main.packageName()).values());
-        if (files.stream().anyMatch(file -> !outline(file).packageName().isEmpty())) {
-            roots.forEach(root -> scan(root, allFiles));
+    public Set<SourceOutline> possibleReferrers(List<SourceFile> files) {
+        var allFiles = new LinkedHashSet<>(siblingFiles());
+        allFiles.addAll(filesByTypeName(main.packageName()).values());
+        if (files.stream().anyMatch(file -> !outlineOf(file).packageName().isEmpty())) {
+            sourceRoots.forEach(root -> scanSourceRoot(root, allFiles));
         }
         return allFiles;
     }
 
-    private void scan(Path root, Set<SourceOutline> allFiles) {
-        int limit = root.endsWith("java") || root.endsWith("src") ? Integer.MAX_VALUE : MAX_FOLDERS;
-        var pending = new ArrayDeque<>(List.of(root));
-        for (int count = 0; count < limit && !pending.isEmpty(); count++) {
-            var folder = pending.remove();
-            var name =
+    private void scanSourceRoot(Path root, Set<SourceOutline> allFiles) {
+        int maxFolders =
+                root.endsWith("java") || root.endsWith("src")
+                        ? Integer.MAX_VALUE
+                        : MAX_SCANNED_FOLDERS;
+        var pendingFolders = new ArrayDeque<>(List.of(root));
+        for (int scannedFolderCount = 0;
+                scannedFolderCount < maxFolders && !pendingFolders.isEmpty();
+                scannedFolderCount++) {
+            var folder = pendingFolders.remove();
+            var packageName =
                     root.relativize(folder)
                             .toString()
                             .replace(root.getFileSystem().getSeparator(), ".");
             var files =
                     outlinesIn(folder).stream()
-                            .filter(file -> roots.size() > 1 || file.packageName().equals(name))
+                            .filter(file ->
+                                    sourceRoots.size() > 1
+                                            || file.packageName().equals(packageName))
                             .toList();
             allFiles.addAll(files);
             // A folder that has only files of other packages is another project.
-            if (name.isEmpty() || !files.isEmpty() || outlinesIn(folder).isEmpty()) {
-                pending.addAll(list(folder, SourceTree::isPackageFolder));
+            if (packageName.isEmpty() || !files.isEmpty() || outlinesIn(folder).isEmpty()) {
+                pendingFolders.addAll(listIfReadable(folder, SourceTree::isPackageFolder));
             }
         }
-        if (!pending.isEmpty()) {
+        if (!pendingFolders.isEmpty()) {
             warnings.add(
                     Diagnostic.of(
                             root.toString(),
                             "only the first %d folders were searched for actions and claims; move the model's packages into a folder named src"
-                                    .formatted(MAX_FOLDERS)));
+                                    .formatted(MAX_SCANNED_FOLDERS)));
         }
     }
 
@@ -167,15 +178,17 @@ public final class SourceTree {
         try {
             return SourceVersion.isIdentifier(String.valueOf(path.getFileName()))
                     && Files.isDirectory(path)
-                    && !(Files.isSymbolicLink(path) && isCycle(path));
+                    && !(Files.isSymbolicLink(path) && isSymlinkCycle(path));
         } catch (IOException _) {
             return false;
         }
     }
 
-    private static boolean isCycle(Path link) throws IOException {
-        for (var ancestor = link.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
-            if (Files.isSameFile(ancestor, link)) {
+    private static boolean isSymlinkCycle(Path symlink) throws IOException {
+        for (var ancestor = symlink.getParent();
+                ancestor != null;
+                ancestor = ancestor.getParent()) {
+            if (Files.isSameFile(ancestor, symlink)) {
                 return true;
             }
         }
@@ -183,14 +196,15 @@ public final class SourceTree {
     }
 
     /// The other files whose types this file names, not counting names that it declares itself.
-    public Set<SourceOutline> references(SourceOutline file) {
-        return references.computeIfAbsent(
+    public Set<SourceOutline> referencedFiles(SourceOutline file) {
+        return referencesByFile.computeIfAbsent(
                 file,
                 _ -> {
                     var referencedFiles = new LinkedHashSet<SourceOutline>();
-                    file.names().stream()
-                            .filter(name -> !file.declares(firstSegment(name)))
-                            .forEach(name -> resolve(file, name).ifPresent(referencedFiles::add));
+                    file.mentionedNames().stream()
+                            .filter(name -> !file.declaresType(firstSegment(name)))
+                            .forEach(name ->
+                                    declaringFileOf(file, name).ifPresent(referencedFiles::add));
                     referencedFiles.remove(file);
                     return referencedFiles;
                 });
@@ -198,32 +212,38 @@ public final class SourceTree {
 
     /// The file that declares the type with which a name begins. A missing import of the protocol
     /// or a sibling's wrong package does not hide a reference: the compiler has to report those.
-    public Optional<SourceOutline> resolve(SourceOutline referringFile, String name) {
-        var head = firstSegment(name);
-        var suffix = "." + head;
+    public Optional<SourceOutline> declaringFileOf(SourceOutline referringFile, String name) {
+        var leadingName = firstSegment(name);
+        var importSuffix = "." + leadingName;
         for (var importName : referringFile.imports()) {
-            if (importName.endsWith(suffix)) {
-                return resolveQualified(importName).or(() -> resolveMisplaced(referringFile, head));
+            if (importName.endsWith(importSuffix)) {
+                return resolveQualified(importName)
+                        .or(() -> resolveMisplaced(referringFile, leadingName));
             }
         }
-        return Optional.ofNullable(types(referringFile.packageName()).get(head))
+        return Optional.ofNullable(filesByTypeName(referringFile.packageName()).get(leadingName))
                 .or(() ->
                         referringFile.imports().stream()
-                                .filter(it -> it.endsWith("."))
-                                .flatMap(it -> resolveQualified(it + head).stream())
+                                .filter(onDemandImport -> onDemandImport.endsWith("."))
+                                .flatMap(onDemandImport ->
+                                        resolveQualified(onDemandImport + leadingName).stream())
                                 .findFirst())
                 .or(() -> resolveQualified(name))
-                .or(() -> resolveMisplaced(referringFile, head));
+                .or(() -> resolveMisplaced(referringFile, leadingName));
     }
 
-    private Optional<SourceOutline> resolveMisplaced(SourceOutline referringFile, String type) {
-        return Optional.ofNullable(types(main.packageName()).get(type))
-                .filter(file -> file.equals(main) || siblings().contains(referringFile));
+    private Optional<SourceOutline> resolveMisplaced(SourceOutline referringFile, String typeName) {
+        return Optional.ofNullable(filesByTypeName(main.packageName()).get(typeName))
+                .filter(file -> file.equals(main) || siblingFiles().contains(referringFile));
     }
 
     private Optional<SourceOutline> resolveQualified(String name) {
-        for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
-            var file = types(name.substring(0, dot)).get(firstSegment(name.substring(dot + 1)));
+        for (int dotIndex = name.indexOf('.');
+                dotIndex > 0;
+                dotIndex = name.indexOf('.', dotIndex + 1)) {
+            var file =
+                    filesByTypeName(name.substring(0, dotIndex))
+                            .get(firstSegment(name.substring(dotIndex + 1)));
             if (file != null) {
                 return Optional.of(file);
             }
@@ -232,38 +252,44 @@ public final class SourceTree {
     }
 
     private static String firstSegment(String name) {
-        int dot = name.indexOf('.');
-        return dot < 0 ? name : name.substring(0, dot);
+        int dotIndex = name.indexOf('.');
+        return dotIndex < 0 ? name : name.substring(0, dotIndex);
     }
 
     /// Whether a type in the file inherits, directly or not, from a type with one of these names.
-    public boolean inherits(SourceOutline file, Set<String> names) {
-        return file.types().stream().anyMatch(type -> inherits(file, type, names, new HashSet<>()));
+    public boolean inheritsFromAny(SourceOutline file, Set<String> supertypeNames) {
+        return file.types().stream()
+                .anyMatch(type -> inheritsFromAny(file, type, supertypeNames, new HashSet<>()));
     }
 
-    private boolean inherits(
+    private boolean inheritsFromAny(
             SourceOutline file,
-            SourceOutline.Type type,
-            Set<String> names,
-            Set<SourceOutline.Type> seen) {
-        if (type.supertypes().isEmpty() || !seen.add(type)) {
+            SourceOutline.TypeOutline type,
+            Set<String> supertypeNames,
+            Set<SourceOutline.TypeOutline> visitedTypes) {
+        if (type.supertypeNames().isEmpty() || !visitedTypes.add(type)) {
             return false;
         }
-        var declaringFiles = new ArrayList<>(references(file));
+        var declaringFiles = new ArrayList<>(referencedFiles(file));
         declaringFiles.add(file);
-        for (var name : type.supertypes()) {
+        for (var supertypeName : type.supertypeNames()) {
             boolean usesModellingApi =
-                    file.names().stream().anyMatch(it -> it.startsWith("dev.ironwright."))
-                            || siblings().contains(file)
-                            || references(file).contains(main);
-            if (names.contains(name) && usesModellingApi) {
+                    file.mentionedNames().stream()
+                                    .anyMatch(candidate -> candidate.startsWith("dev.ironwright."))
+                            || siblingFiles().contains(file)
+                            || referencedFiles(file).contains(main);
+            if (supertypeNames.contains(supertypeName) && usesModellingApi) {
                 return true;
             }
             for (var declaringFile : declaringFiles) {
                 if (declaringFile.types().stream()
-                        .anyMatch(it ->
-                                it.name().equals(name)
-                                        && inherits(declaringFile, it, names, seen))) {
+                        .anyMatch(candidate ->
+                                candidate.name().equals(supertypeName)
+                                        && inheritsFromAny(
+                                                declaringFile,
+                                                candidate,
+                                                supertypeNames,
+                                                visitedTypes))) {
                     return true;
                 }
             }
@@ -272,36 +298,36 @@ public final class SourceTree {
     }
 
     private List<SourceOutline> outlinesIn(Path directory) {
-        return folders.computeIfAbsent(
-                absolute(directory),
+        return outlinesByFolder.computeIfAbsent(
+                absolutePathOf(directory),
                 absolutePath ->
-                        list(absolutePath, SourceReader::isSource).stream()
+                        listIfReadable(absolutePath, SourceReader::isSource).stream()
                                 .filter(Files::isRegularFile)
-                                .flatMap(file -> read(file).stream())
+                                .flatMap(file -> readOutline(file).stream())
                                 .toList());
     }
 
-    private static List<Path> list(Path directory, Predicate<Path> filter) {
+    private static List<Path> listIfReadable(Path directory, Predicate<Path> filter) {
         return Files.isDirectory(directory) && Files.isReadable(directory)
-                ? SourceReader.inside(directory, filter)
+                ? SourceReader.listFiles(directory, filter)
                 : List.of();
     }
 
-    private Optional<SourceOutline> read(Path file) {
-        var relative = absolute(folder).relativize(file);
-        var path = folder.resolve(relative);
-        var name = (relative.startsWith("..") ? path.normalize() : path).toString();
+    private Optional<SourceOutline> readOutline(Path file) {
+        var relativePath = absolutePathOf(folder).relativize(file);
+        var path = folder.resolve(relativePath);
+        var fileName = (relativePath.startsWith("..") ? path.normalize() : path).toString();
         try {
-            return Optional.of(outline(SourceReader.read(file, name)));
+            return Optional.of(outlineOf(SourceReader.read(file, fileName)));
         } catch (LoadException failure) {
             try {
-                var approximate = readAsLatin1(file, name);
-                undecodable.put(approximate, failure);
-                return Optional.of(outline(approximate));
+                var latin1File = readAsLatin1(file, fileName);
+                decodingFailures.put(latin1File, failure);
+                return Optional.of(outlineOf(latin1File));
             } catch (IOException _) {
                 warnings.add(
                         Diagnostic.of(
-                                name,
+                                fileName,
                                 "this file cannot be read, so it was not searched for actions and"
                                         + " claims; check its permissions"));
                 return Optional.empty();

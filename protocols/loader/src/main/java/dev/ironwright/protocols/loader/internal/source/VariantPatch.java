@@ -16,41 +16,43 @@ import java.util.stream.Stream;
 
 /// Applies the source changes of a [Variant] to a model's files.
 ///
-/// @param file the variant's file, for error messages
-public record VariantPatch(SourceFile file, Variant variant) {
+/// @param variantFile the variant's file, for error messages
+public record VariantPatch(SourceFile variantFile, Variant variant) {
 
     /// The variant in this file, which is named `[Model.]variant.variant`.
     public static VariantPatch read(SourceFile file) {
-        return new VariantPatch(file, VariantFile.read(nameOf(file), file));
+        return new VariantPatch(file, VariantFileParser.parse(variantNameOf(file), file));
     }
 
-    private static String nameOf(SourceFile file) {
-        var stem = file.name().substring(0, file.name().length() - ".variant".length());
-        return stem.substring(Math.max(stem.lastIndexOf('.'), stem.lastIndexOf('/')) + 1);
+    private static String variantNameOf(SourceFile file) {
+        var baseName = file.name().substring(0, file.name().length() - ".variant".length());
+        return baseName.substring(
+                Math.max(baseName.lastIndexOf('.'), baseName.lastIndexOf('/')) + 1);
     }
 
     /// The variant with this name, among these files; the others are not looked into.
     ///
     /// @throws LoadException naming those there are when there is none
-    public static VariantPatch named(String variantName, String model, List<SourceFile> files) {
-        var names = files.stream().map(VariantPatch::nameOf).toList();
-        if (!names.contains(variantName)) {
+    public static VariantPatch findByName(
+            String variantName, String modelName, List<SourceFile> variantFiles) {
+        var variantNames = variantFiles.stream().map(VariantPatch::variantNameOf).toList();
+        if (!variantNames.contains(variantName)) {
             throw new LoadException(
                     "no such variant of %s: %s%s"
                             .formatted(
-                                    model,
+                                    modelName,
                                     variantName,
-                                    ClosestName.suggestion(variantName, names)));
+                                    ClosestName.suggestionText(variantName, variantNames)));
         }
-        return read(files.get(names.indexOf(variantName)));
+        return read(variantFiles.get(variantNames.indexOf(variantName)));
     }
 
     /// A source location that matches the old lines of a hunk.
-    private record Match(SourceFile file, int line) {
+    private record HunkMatch(SourceFile file, int lineIndex) {
 
         @Override
         public String toString() {
-            return file.name() + ":" + (line + 1);
+            return file.name() + ":" + (lineIndex + 1);
         }
     }
 
@@ -58,7 +60,7 @@ public record VariantPatch(SourceFile file, Variant variant) {
     ///
     /// @throws LoadException naming the hunks whose old lines do not occur exactly once
     public List<SourceFile> applyTo(List<SourceFile> sources) {
-        var hunksByLine = new HashMap<SourceFile, TreeMap<Integer, Variant.Hunk>>();
+        var hunksByFile = new HashMap<SourceFile, TreeMap<Integer, Variant.Hunk>>();
         var errors = new ArrayList<Diagnostic>();
         for (var hunk : variant.hunks()) {
             var matches = sources.stream().flatMap(file -> matchesOf(hunk, file)).toList();
@@ -67,38 +69,38 @@ public record VariantPatch(SourceFile file, Variant variant) {
                 continue;
             }
             var match = matches.getFirst();
-            var fileHunks = hunksByLine.computeIfAbsent(match.file, _ -> new TreeMap<>());
-            if (overlaps(fileHunks, match.line, hunk)) {
+            var fileHunks = hunksByFile.computeIfAbsent(match.file, _ -> new TreeMap<>());
+            if (overlapsOtherHunk(fileHunks, match.lineIndex, hunk)) {
                 errors.add(
                         errorAt(
                                 hunk,
                                 "two hunks change the same lines; merge the hunks that overlap at "
                                         + match));
             } else {
-                fileHunks.put(match.line, hunk);
+                fileHunks.put(match.lineIndex, hunk);
             }
         }
         if (!errors.isEmpty()) {
             throw new LoadException(
                     "the variant %s does not match the source in %s"
-                            .formatted(variant.name(), names(sources)),
+                            .formatted(variant.name(), joinFileNames(sources)),
                     errors);
         }
         return sources.stream()
                 .map(file ->
-                        hunksByLine.containsKey(file)
+                        hunksByFile.containsKey(file)
                                 ? new SourceFile(
                                         file.name(),
-                                        applyHunks(file.lines(), hunksByLine.get(file)))
+                                        applyHunks(file.lines(), hunksByFile.get(file)))
                                 : file)
                 .toList();
     }
 
-    private static String names(List<SourceFile> sources) {
+    private static String joinFileNames(List<SourceFile> sources) {
         return sources.stream().map(SourceFile::name).collect(Collectors.joining(","));
     }
 
-    private static Stream<Match> matchesOf(Variant.Hunk hunk, SourceFile file) {
+    private static Stream<HunkMatch> matchesOf(Variant.Hunk hunk, SourceFile file) {
         var oldLines = hunk.oldLines();
         var lines = file.lines();
         return IntStream.rangeClosed(0, lines.size() - oldLines.size())
@@ -108,10 +110,10 @@ public record VariantPatch(SourceFile file, Variant variant) {
                                         lines.get(lineIndex + i)
                                                 .strip()
                                                 .equals(oldLines.get(i).strip())))
-                .mapToObj(lineIndex -> new Match(file, lineIndex));
+                .mapToObj(lineIndex -> new HunkMatch(file, lineIndex));
     }
 
-    private static boolean overlaps(
+    private static boolean overlapsOtherHunk(
             TreeMap<Integer, Variant.Hunk> hunksByLine, int lineIndex, Variant.Hunk hunk) {
         var previousHunk = hunksByLine.floorEntry(lineIndex);
         var nextHunkLine = hunksByLine.ceilingKey(lineIndex);
@@ -141,24 +143,25 @@ public record VariantPatch(SourceFile file, Variant variant) {
     ///
     /// @param matchedLine the source line that matched the hunk's first old line
     private static List<String> reindent(Variant.Hunk hunk, String matchedLine) {
-        var shift = indent(matchedLine) - indent(hunk.oldLines().getFirst());
+        var indentShift = indentWidth(matchedLine) - indentWidth(hunk.oldLines().getFirst());
         return hunk.newLines().stream()
-                .map(line -> " ".repeat(Math.max(0, indent(line) + shift)) + line.strip())
+                .map(line ->
+                        " ".repeat(Math.max(0, indentWidth(line) + indentShift)) + line.strip())
                 .map(String::stripTrailing)
                 .toList();
     }
 
-    private static int indent(String line) {
+    private static int indentWidth(String line) {
         return line.length() - line.stripLeading().length();
     }
 
     private Diagnostic matchCountError(
-            Variant.Hunk hunk, List<SourceFile> sources, List<Match> matches) {
+            Variant.Hunk hunk, List<SourceFile> sources, List<HunkMatch> matches) {
         return errorAt(
                 hunk,
                 "the old lines of a hunk must occur exactly once in %s, but occur %d times%s"
                         .formatted(
-                                names(sources),
+                                joinFileNames(sources),
                                 matches.size(),
                                 matches.isEmpty()
                                         ? "; copy them from the source"
@@ -167,6 +170,6 @@ public record VariantPatch(SourceFile file, Variant variant) {
     }
 
     private Diagnostic errorAt(Variant.Hunk hunk, String message) {
-        return Diagnostic.of(file, hunk.line(), 0, message);
+        return Diagnostic.of(variantFile, hunk.line(), 0, message);
     }
 }

@@ -1,0 +1,319 @@
+package dev.ironwright.explorer.direct;
+
+import com.google.common.base.Equivalence;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.rows.Channel;
+import dev.ironwright.explorer.rows.StepInput;
+import dev.ironwright.explorer.rows.UncachedTransitions;
+import dev.ironwright.explorer.steps.ModelInvoker;
+import dev.ironwright.explorer.steps.StepErrors;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Outcome.Move;
+import dev.ironwright.protocols.Packet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Evaluates actions on the values of a state and converts their outcomes to [UncachedTransitions],
+/// without caching them. Each worker has its own instance, and locks the tables only to intern a
+/// new message or a new value of a slot that is not direct.
+public final class UncachedStepEvaluator {
+
+    /// The number of initial evaluations of each action that are all checked for purity.
+    private static final int INITIAL_PURITY_CHECKS = 256;
+
+    /// After those, one evaluation in this many is checked. It is prime, so that the sample does
+    /// not follow the order of the hosts.
+    private static final int PURITY_CHECK_INTERVAL = 251;
+
+    private final Tables transitionTables;
+    private final ModelInvoker invoker;
+    private final UninternedSlotValues slotValues;
+    private final ActionOutcomeCounters[] countersByAction;
+
+    private final boolean deliveryRemovesPacket;
+    private final @Nullable Ghost<?> initialGhost;
+    private final Map<Equivalence.Wrapper<Packet<?>>, EncodedSend> encodedSendsByPacket =
+            new HashMap<>();
+    private final StateEquivalence equivalence;
+    private final UncachedTransitions.Builder transitionsBuilder =
+            new UncachedTransitions.Builder();
+
+    // The input of the step that is being evaluated.
+    private int[] sourceState = {};
+    private int actingHostIndex;
+    private int otherInputSlot;
+    private @Nullable Channel receivingChannel;
+    private int receivedMessageId;
+
+    /// A packet as a channel and the id of a bundle with only its message.
+    private record EncodedSend(Channel channel, int messageListId) {}
+
+    /// Thrown for an outcome that the tables reject, and for which they have the error message.
+    public static final class MalformedOutcomeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        MalformedOutcomeException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /// @param countersByAction the counters of each action of the instance
+    public UncachedStepEvaluator(
+            Tables transitionTables,
+            UninternedSlotValues slotValues,
+            List<ActionOutcomeCounters> countersByAction) {
+        this.transitionTables = transitionTables;
+        this.slotValues = slotValues;
+        this.countersByAction = countersByAction.toArray(ActionOutcomeCounters[]::new);
+        invoker = transitionTables.invoker();
+
+        deliveryRemovesPacket = transitionTables.instance().setup().network().consumes();
+        initialGhost = transitionTables.instance().setup().ghost().orElse(null);
+        equivalence = StateEquivalence.of(transitionTables.instance().model());
+    }
+
+    /// Returns the moves that [#evaluateActions] has collected since the last call.
+    public UncachedTransitions.Builder transitionsBuilder() {
+        return transitionsBuilder;
+    }
+
+    /// Evaluates the actions of a source, and collects their transitions in the order of its row.
+    ///
+    /// @param actingHost the index of the acting host, or -1
+    /// @throws dev.ironwright.protocols.model.MistakeException if an action fails
+    /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a
+    ///   direct slot is not plain
+    /// @throws MalformedOutcomeException if an outcome is not valid for its action
+    public void evaluateActions(StepInput input, int actingHost, int[] stateVector) {
+        sourceState = stateVector;
+        actingHostIndex = actingHost;
+        otherInputSlot = -1;
+        receivingChannel = null;
+        var actorState = valueInSlot(actorSlot());
+        Object extraInput;
+        if (input instanceof StepInput.ReadsOtherSlot otherSlotInput) {
+            otherInputSlot = otherSlotInput.otherSlot();
+            extraInput =
+                    otherInputSlot < transitionTables.hosts()
+                            ? hostWithState(otherInputSlot)
+                            : valueInSlot(otherInputSlot);
+        } else if (input instanceof StepInput.PacketDelivery delivery) {
+            evaluateDeliveries(delivery, actorState);
+            return;
+        } else if (input instanceof StepInput.ReadsInbox inbox) {
+            extraInput =
+                    inbox.inboxInterner().inboxWithId(inbox.inboxInterner().inboxIdIn(stateVector));
+        } else if (input instanceof StepInput.ReadsAllHosts allHostsInput) {
+            extraInput =
+                    new Hosts<>(
+                            IntStream.of(allHostsInput.hostIndexes())
+                                    .mapToObj(this::hostWithState)
+                                    .toList());
+        } else {
+            extraInput = actorState;
+        }
+        for (int actionIndex : input.actions()) {
+            evaluateAction(countersByAction[actionIndex], actorState, extraInput);
+        }
+    }
+
+    private void evaluateDeliveries(StepInput.PacketDelivery delivery, Object actorState) {
+        var sourceChannel = delivery.channel();
+        receivingChannel = sourceChannel;
+        for (int messageId : sourceChannel.deliverable(sourceState[sourceChannel.slot()])) {
+            receivedMessageId = messageId;
+            var packet = sourceChannel.packet(messageId);
+            for (int actionIndex : delivery.actions()) {
+                if (countersByAction[actionIndex]
+                        .action()
+                        .type()
+                        .message()
+                        .orElseThrow()
+                        .isInstance(packet.message())) {
+                    evaluateAction(countersByAction[actionIndex], actorState, packet);
+                }
+            }
+        }
+    }
+
+    private int actorSlot() {
+        return actingHostIndex < 0 ? transitionTables.sharedSlot() : actingHostIndex;
+    }
+
+    private Object valueInSlot(int slot) {
+        return slotValues.value(slot, sourceState[slot]);
+    }
+
+    private At<Object> hostWithState(int slot) {
+        return new At<>(transitionTables.hostId(slot), valueInSlot(slot));
+    }
+
+    private void evaluateAction(
+            ActionOutcomeCounters actionCounters, Object actorState, Object extraInput) {
+        var action = actionCounters.action().action();
+        var localContext = transitionTables.local(Math.max(0, actingHostIndex));
+        var unconstrainedOutcome = invoker.invoke(action, actorState, extraInput, localContext);
+        long evaluationCount = actionCounters.countEvaluation();
+        if (evaluationCount <= INITIAL_PURITY_CHECKS
+                || evaluationCount % PURITY_CHECK_INTERVAL == 0) {
+            checkPurity(action, actorState, extraInput, localContext, unconstrainedOutcome);
+        }
+        var outcome =
+                invoker.applyStepConstraints(
+                        action, actorState, extraInput, localContext, unconstrainedOutcome);
+        if (outcome instanceof Outcome.Skip<?> skip) {
+            actionCounters.countSkip(skip.reason());
+        } else if (outcome instanceof Move<?> move) {
+            addTransition(actionCounters, move, extraInput);
+        } else if (outcome instanceof Outcome.OneOf<?> choice) {
+            if (choice.moves().isEmpty()) {
+                actionCounters.countSkip(StepErrors.NO_OUTCOMES_REASON);
+            }
+            for (var move : choice.moves()) {
+                addTransition(actionCounters, move, extraInput);
+            }
+        } else {
+            actionCounters.countStutter();
+            addTransition(actionCounters, Outcome.to(actorState), extraInput);
+        }
+    }
+
+    private void checkPurity(
+            Action<?> action,
+            Object actorState,
+            Object extraInput,
+            Local localContext,
+            Outcome<?> unconstrainedOutcome) {
+        boolean inputsAreUnmodified =
+                slotValues.isValueUnmodified(actorSlot(), sourceState[actorSlot()])
+                        && (otherInputSlot < 0
+                                || slotValues.isValueUnmodified(
+                                        otherInputSlot, sourceState[otherInputSlot]))
+                        && (receivingChannel == null
+                                || receivingChannel.messages().unchanged(receivedMessageId));
+        if (!inputsAreUnmodified) {
+            throw StepErrors.modifiedInputError(invoker.site(action, actorState, localContext));
+        }
+        var repeatedOutcome = invoker.invoke(action, actorState, extraInput, localContext);
+        if (!repeatedOutcome.equals(unconstrainedOutcome)) {
+            throw StepErrors.nondeterministicStepError(
+                    invoker.site(action, actorState, localContext),
+                    unconstrainedOutcome,
+                    repeatedOutcome);
+        }
+    }
+
+    private void addTransition(
+            ActionOutcomeCounters actionCounters, Move<?> move, Object extraInput) {
+        actionCounters.countTransition();
+        transitionsBuilder.beginTransition(actionCounters.actionTypeIndex());
+        slotValues.recordSlotWrite(sourceState, actorSlot(), move.next(), transitionsBuilder);
+        if (move.shared().isPresent()) {
+            writeOtherInputSlot(move.shared().get());
+        }
+        var sourceChannel = receivingChannel;
+        if (sourceChannel != null && deliveryRemovesPacket) {
+            writeChannelContent(
+                    sourceChannel,
+                    transitionTables.taking(
+                            sourceChannel, sourceState[sourceChannel.slot()], receivedMessageId));
+        }
+        if (!move.sent().isEmpty()) {
+            move.sent().forEach(this::recordSend);
+        }
+        if (initialGhost != null && actingHostIndex >= 0) {
+            updateGhostState(initialGhost, actionCounters.action().action(), move, extraInput);
+        }
+    }
+
+    private void writeOtherInputSlot(Object writtenValue) {
+        if (otherInputSlot < 0
+                || otherInputSlot < transitionTables.hosts()
+                        && !transitionTables
+                                .instance()
+                                .role(otherInputSlot)
+                                .state()
+                                .isInstance(writtenValue)) {
+            throw new MalformedOutcomeException();
+        }
+        slotValues.recordSlotWrite(sourceState, otherInputSlot, writtenValue, transitionsBuilder);
+    }
+
+    private Packet<?> toPacket(Outcome.Send send) {
+        return new Packet<>(transitionTables.hostId(actingHostIndex), send.to(), send.message());
+    }
+
+    private void recordSend(Outcome.Send send) {
+        if (actingHostIndex < 0) {
+            throw new MalformedOutcomeException();
+        }
+        var encodedSend =
+                encodedSendsByPacket.computeIfAbsent(
+                        equivalence.wrap(toPacket(send)), _ -> encodeSend(send));
+        var targetChannel = encodedSend.channel;
+        writeChannelContent(
+                targetChannel,
+                transitionTables.sending(
+                        targetChannel,
+                        transitionsBuilder.currentValueId(sourceState, targetChannel.slot()),
+                        encodedSend.messageListId));
+    }
+
+    private EncodedSend encodeSend(Outcome.Send send) {
+        int destinationHostIndex = transitionTables.instance().indexOf(send.to());
+        if (destinationHostIndex < 0) {
+            throw new MalformedOutcomeException();
+        }
+        synchronized (transitionTables) {
+            var targetChannel = transitionTables.channel(actingHostIndex, destinationHostIndex);
+            return new EncodedSend(
+                    targetChannel, targetChannel.bundle(Collections.singletonList(send.message())));
+        }
+    }
+
+    private void writeChannelContent(Channel targetChannel, int newContentId) {
+        int oldContentId = transitionsBuilder.currentValueId(sourceState, targetChannel.slot());
+        if (newContentId != oldContentId) {
+            transitionsBuilder.addOrReplaceWrite(
+                    targetChannel.slot(),
+                    newContentId,
+                    targetChannel.change(oldContentId, newContentId));
+        }
+    }
+
+    private void updateGhostState(
+            Ghost<?> initialGhost, Action<?> action, Move<?> move, Object extraInput) {
+        var receivedPacket =
+                Optional.<Packet<?>>ofNullable(extraInput instanceof Packet<?> it ? it : null);
+        var sentPackets = move.sent().stream().<Packet<?>>map(this::toPacket).toList();
+        var step =
+                new Step.Taken(
+                        transitionTables.hostId(actingHostIndex),
+                        action,
+                        receivedPacket,
+                        sentPackets);
+        if (invoker.sees(initialGhost, step)) {
+            int slot = transitionTables.ghostSlot();
+            slotValues.recordSlotWrite(
+                    sourceState,
+                    slot,
+                    invoker.observe((Ghost<?>) valueInSlot(slot), step),
+                    transitionsBuilder);
+        }
+    }
+}

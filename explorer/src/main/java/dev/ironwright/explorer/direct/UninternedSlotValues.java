@@ -1,0 +1,221 @@
+package dev.ironwright.explorer.direct;
+
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.FastValueHasher;
+import dev.ironwright.explorer.ids.FastValueHasher.RecordComponentCache;
+import dev.ironwright.explorer.ids.FastValueHasher.UnhashableValueException;
+import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.rows.UncachedTransitions;
+import dev.ironwright.explorer.store.StateChunk;
+import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.explorer.tables.Tables;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/// One worker's values for the *direct slots*, whose values are not interned. In a state vector,
+/// such a slot holds a temporary id that is valid until [#releaseTemporaryIds].
+public final class UninternedSlotValues implements SlotValues {
+
+    private final Tables transitionTables;
+    private final SlotInterningPolicy interningPolicy;
+    private final int[] uninternedSlots;
+    private final FastValueHasher valueHasher;
+
+    /// For each direct slot, the components of its value in the state that is being expanded.
+    private final @Nullable RecordComponentCache[] currentComponentsBySlot;
+
+    /// For each other slot, the ids of recent values; null once it has a value that is not plain.
+    private final @Nullable RecentIdCache[] recentIdsBySlot;
+
+    private Object[] valuesByTemporaryId = new Object[256];
+    private long[] valueHashes = new long[256];
+    private int valueCount;
+
+    /// A direct-mapped cache from the words of plain values to their ids.
+    private static final class RecentIdCache {
+        static final int CACHE_SIZE = 1 << 8;
+
+        final long[] valueHashes = new long[CACHE_SIZE];
+
+        /// Each id plus 1.
+        final int[] idsPlusOne = new int[CACHE_SIZE];
+    }
+
+    /// @param uninternedSlots the direct slots, in ascending order
+    public UninternedSlotValues(
+            Tables transitionTables, SlotInterningPolicy interningPolicy, int[] uninternedSlots) {
+        assert Arrays.equals(uninternedSlots, Arrays.stream(uninternedSlots).sorted().toArray());
+        this.transitionTables = transitionTables;
+        this.interningPolicy = interningPolicy;
+        this.uninternedSlots = uninternedSlots;
+        valueHasher = new FastValueHasher(StateEquivalence.of(transitionTables.instance().model()));
+        currentComponentsBySlot = new RecordComponentCache[transitionTables.ghostSlot() + 1];
+        recentIdsBySlot = new RecentIdCache[currentComponentsBySlot.length];
+        Arrays.setAll(recentIdsBySlot, _ -> new RecentIdCache());
+        for (int slot : uninternedSlots) {
+            currentComponentsBySlot[slot] = new RecordComponentCache();
+        }
+    }
+
+    /// Returns the direct slots. The array must not be modified.
+    public int[] uninternedSlots() {
+        return uninternedSlots;
+    }
+
+    @Override
+    public boolean isDirect(int slot) {
+        return slot < currentComponentsBySlot.length && currentComponentsBySlot[slot] != null;
+    }
+
+    @Override
+    public Object value(int slot, int valueId) {
+        return isDirect(slot)
+                ? valuesByTemporaryId[valueId]
+                : transitionTables.value(slot, valueId);
+    }
+
+    /// Completes an unpacked state, whichever slots were direct when it was stored.
+    public void loadState(StateChunk chunk, int stateIndex, int[] state) {
+        var storedValues = chunk.uninternedValues();
+        int nextSlotIndex = 0;
+        for (int i = 0; storedValues != null && i < storedValues.slotCount(); i++) {
+            int slot = storedValues.slotAt(i);
+            for (;
+                    nextSlotIndex < uninternedSlots.length && uninternedSlots[nextSlotIndex] < slot;
+                    nextSlotIndex++) {
+                loadSlotValue(
+                        uninternedSlots[nextSlotIndex],
+                        transitionTables.value(
+                                uninternedSlots[nextSlotIndex],
+                                state[uninternedSlots[nextSlotIndex]]),
+                        state);
+            }
+            if (isDirect(slot)) {
+                loadSlotValue(
+                        uninternedSlots[nextSlotIndex++],
+                        storedValues.valueAt(stateIndex, i),
+                        state);
+            } else {
+                state[slot] = intern(transitionTables, slot, storedValues.valueAt(stateIndex, i));
+            }
+        }
+        for (; nextSlotIndex < uninternedSlots.length; nextSlotIndex++) {
+            loadSlotValue(
+                    uninternedSlots[nextSlotIndex],
+                    transitionTables.value(
+                            uninternedSlots[nextSlotIndex], state[uninternedSlots[nextSlotIndex]]),
+                    state);
+        }
+    }
+
+    private void loadSlotValue(int slot, Object value, int[] state) {
+        long valueHash =
+                transitionTables
+                        .values(slot)
+                        .wordOfHash(
+                                valueHasher.hashAndCacheComponents(
+                                        value,
+                                        Objects.requireNonNull(currentComponentsBySlot[slot])));
+        interningPolicy.sampleValueHash(slot, valueHash);
+        state[slot] = assignTemporaryId(value, valueHash);
+    }
+
+    /// Returns the id of a value, and locks the tables only if it is new.
+    public static int intern(Tables transitionTables, int slot, Object value) {
+        int existingId = transitionTables.values(slot).find(value);
+        if (existingId != PairMap.ABSENT) {
+            return existingId;
+        }
+        synchronized (transitionTables) {
+            return transitionTables.values(slot).id(value);
+        }
+    }
+
+    /// Adds to the current move a write of a value to a slot of the state that is being expanded.
+    ///
+    /// @throws NotPlainException if the slot is direct and the value is not plain
+    @SuppressWarnings("ReferenceEquality")
+    void recordSlotWrite(
+            int[] state, int slot, Object value, UncachedTransitions.Builder transitionsBuilder) {
+        int oldValueId = state[slot];
+        if (value == value(slot, oldValueId)) {
+            return;
+        }
+        var interner = transitionTables.values(slot);
+        var currentComponents = currentComponentsBySlot[slot];
+        if (currentComponents == null) {
+            int newValueId = cachedValueId(slot, value);
+            if (newValueId != oldValueId) {
+                transitionsBuilder.addSlotWrite(
+                        slot, newValueId, interner.word(newValueId) - interner.word(oldValueId));
+            }
+        } else {
+            long valueHash =
+                    interner.wordOfHash(
+                            valueHasher.hashReusingComponents(value, currentComponents));
+            if (valueHash != valueHashes[oldValueId]) {
+                transitionsBuilder.addSlotWrite(
+                        slot,
+                        assignTemporaryId(value, valueHash),
+                        valueHash - valueHashes[oldValueId]);
+            }
+        }
+    }
+
+    private int cachedValueId(int slot, Object value) {
+        var idCache = recentIdsBySlot[slot];
+        if (idCache != null) {
+            try {
+
+                long valueHash = valueHasher.of(value);
+                int cacheIndex = (int) valueHash & RecentIdCache.CACHE_SIZE - 1;
+                if (idCache.valueHashes[cacheIndex] != valueHash
+                        || idCache.idsPlusOne[cacheIndex] == 0) {
+                    idCache.idsPlusOne[cacheIndex] = intern(transitionTables, slot, value) + 1;
+                    idCache.valueHashes[cacheIndex] = valueHash;
+                }
+                return idCache.idsPlusOne[cacheIndex] - 1;
+            } catch (UnhashableValueException _) {
+                recentIdsBySlot[slot] = null;
+            }
+        }
+        return intern(transitionTables, slot, value);
+    }
+
+    private int assignTemporaryId(Object value, long valueHash) {
+        if (valueCount == valuesByTemporaryId.length) {
+            valuesByTemporaryId = Arrays.copyOf(valuesByTemporaryId, 2 * valueCount);
+            valueHashes = Arrays.copyOf(valueHashes, 2 * valueCount);
+        }
+        valuesByTemporaryId[valueCount] = value;
+        valueHashes[valueCount] = valueHash;
+        return valueCount++;
+    }
+
+    /// Returns true if the value in a slot still has the hash that it had when it was loaded.
+    boolean isValueUnmodified(int slot, int valueId) {
+        var interner = transitionTables.values(slot);
+        return isDirect(slot)
+                ? interner.wordOfHash(StableHash.of(valuesByTemporaryId[valueId]))
+                        == valueHashes[valueId]
+                : interner.unchanged(valueId);
+    }
+
+    /// Returns a copy of a state in which all values are interned.
+    public int[] internedCopy(int[] state) {
+        var internedState = state.clone();
+        for (int slot : uninternedSlots) {
+            internedState[slot] = intern(transitionTables, slot, valuesByTemporaryId[state[slot]]);
+        }
+        return internedState;
+    }
+
+    /// Invalidates all temporary ids.
+    public void releaseTemporaryIds() {
+        valueCount = 0;
+    }
+}

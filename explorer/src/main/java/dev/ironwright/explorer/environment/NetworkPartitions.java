@@ -1,0 +1,61 @@
+package dev.ironwright.explorer.environment;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+
+import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.HostId;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Enumerates the network partitions that a fault model allows, each as a set of host groups.
+record NetworkPartitions(List<HostId> hosts, Set<Faults.Partition> partitionKinds) {
+
+    Stream<Set<Set<HostId>>> allPartitions() {
+        return partitionKinds.stream()
+                .flatMap(partitionKind ->
+                        switch (partitionKind) {
+                            case COMPLETE -> splitsWithOverlap(Set.of());
+                            case PARTIAL ->
+                                    subsets(hosts)
+                                            .filter(overlappingHosts -> !overlappingHosts.isEmpty())
+                                            .flatMap(this::splitsWithOverlap);
+                            case ONE_WAY ->
+                                    subsets(hosts)
+                                            .filter(hostGroup ->
+                                                    !hostGroup.isEmpty()
+                                                            && hostGroup.size() < hosts.size())
+                                            .map(ImmutableSet::of);
+                        });
+    }
+
+    /// Returns every split of the hosts into two groups whose intersection is exactly
+    /// `overlappingHosts`. To fix an order, each split starts with the group that contains the
+    /// first host outside `overlappingHosts`.
+    private Stream<Set<Set<HostId>>> splitsWithOverlap(Set<HostId> overlappingHosts) {
+        var nonOverlapHosts =
+                hosts.stream().filter(host -> !overlappingHosts.contains(host)).toList();
+        return subsets(nonOverlapHosts)
+                .filter(hostGroup ->
+                        !hostGroup.isEmpty() && !hostGroup.contains(nonOverlapHosts.getFirst()))
+                .map(hostGroup ->
+                        ImmutableSet.of(
+                                hostsMatching(host -> !hostGroup.contains(host)),
+                                hostsMatching(host ->
+                                        hostGroup.contains(host)
+                                                || overlappingHosts.contains(host))));
+    }
+
+    private Set<HostId> hostsMatching(Predicate<HostId> hostFilter) {
+        return hosts.stream().filter(hostFilter).collect(toImmutableSet());
+    }
+
+    private static Stream<Set<HostId>> subsets(List<HostId> hosts) {
+        return Sets.powerSet(ImmutableSet.copyOf(hosts)).stream().map(ImmutableSet::copyOf);
+    }
+}

@@ -1,0 +1,323 @@
+package dev.ironwright.explorer.ids;
+
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.StableHash.HashingStrategy;
+import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Field;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Computes the [StableHash] of *plain* values quickly, and rejects all others. Not thread-safe.
+///
+/// Two plain values are the same state exactly if their hashes are equal, apart from random
+/// collisions, so they can be identified without an [Interner]. A value is not plain if it
+/// contains, for example, a class with its own `equals`, or a set whose order the model observes.
+public final class FastValueHasher {
+
+    private static final int STRING_CACHE_SIZE = 64;
+
+    /// The class of most lists, which is tested before looking up a strategy.
+    @SuppressWarnings("rawtypes")
+    private static final Class<? extends List> IMMUTABLE_LIST_CLASS = List.of(1, 2, 3).getClass();
+
+    private static final long FALSE_HASH = StableHash.of(false);
+    private static final long TRUE_HASH = StableHash.of(true);
+
+    private final StateEquivalence equivalence;
+    private final IdentityHashMap<Class<?>, HashStrategy> strategiesByClass =
+            new IdentityHashMap<>();
+    private final @Nullable String[] cachedStrings = new String[STRING_CACHE_SIZE];
+    private final long[] cachedStringHashes = new long[STRING_CACHE_SIZE];
+
+    /// Thrown for a value that is not plain.
+    public static final class UnhashableValueException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        UnhashableValueException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /// The components of the record that was hashed last by [#hashAndCacheComponents], with
+    /// their hashes.
+    public static final class RecordComponentCache {
+        private @Nullable Class<?> recordClass;
+        private @Nullable RecordHasher recordHasher;
+        private @Nullable Object[] componentValues = {};
+        private long[] componentHashes = {};
+    }
+
+    private enum ValueKind {
+        RECORD,
+        ENUM,
+        LIST,
+        SET,
+        MAP,
+        OPTIONAL,
+        SCALAR,
+        NOT_PLAIN
+    }
+
+    /// How the instances of a class are hashed.
+    ///
+    /// @param enumConstantHashes the hashes of an enum's constants
+    /// @param hasNoIterationOrder true for a set or map that has no iteration order of its own
+    @SuppressWarnings("ArrayRecordComponent")
+    private record HashStrategy(
+            ValueKind valueKind,
+            @Nullable RecordHasher recordHasher,
+            long[] enumConstantHashes,
+            boolean hasNoIterationOrder) {}
+
+    public FastValueHasher(StateEquivalence equivalence) {
+        this.equivalence = equivalence;
+    }
+
+    /// Returns true if the value is plain.
+    public boolean isHashable(Object value) {
+        try {
+            var _ = of(value);
+            return true;
+        } catch (UnhashableValueException _) {
+            return false;
+        }
+    }
+
+    /// Returns the hash of a value.
+    ///
+    /// @throws NotPlainException if the value is null or not plain
+    public long of(@Nullable Object value) {
+        if (value == null) {
+            throw new UnhashableValueException();
+        }
+        return of(value, null);
+    }
+
+    /// Like [#of(Object)], and stores the components of a record for [#hashReusingComponents].
+    @SuppressWarnings("ReferenceEquality")
+    public long hashAndCacheComponents(Object value, RecordComponentCache componentCache) {
+        if (value.getClass() != componentCache.recordClass) {
+            componentCache.recordClass = value.getClass();
+            componentCache.recordHasher = strategyFor(value.getClass()).recordHasher;
+            int componentCount =
+                    componentCache.recordHasher == null
+                            ? 0
+                            : componentCache.recordHasher.componentFields.length;
+            componentCache.componentValues = new Object[componentCount];
+            componentCache.componentHashes = new long[componentCount];
+        }
+        var recordHasher = componentCache.recordHasher;
+        if (recordHasher == null) {
+            return of(value);
+        }
+        long hash = recordHasher.classHash;
+        for (int i = 0; i < componentCache.componentValues.length; i++) {
+            var component = recordHasher.componentValue(value, i);
+            // Consecutive states are often siblings, and share most components.
+            if (component == null || component != componentCache.componentValues[i]) {
+                componentCache.componentHashes[i] = of(component, recordHasher.componentFields[i]);
+                componentCache.componentValues[i] = component;
+            }
+            hash = StableHash.sequence(hash, componentCache.componentHashes[i]);
+        }
+        return hash;
+    }
+
+    /// Like [#of(Object)], but skips the components that are the same objects as before.
+    @SuppressWarnings("ReferenceEquality")
+    public long hashReusingComponents(@Nullable Object value, RecordComponentCache componentCache) {
+        var recordHasher = componentCache.recordHasher;
+        if (recordHasher == null
+                || value == null
+                || value.getClass() != componentCache.recordClass) {
+            return of(value);
+        }
+        long hash = recordHasher.classHash;
+        for (int i = 0; i < componentCache.componentValues.length; i++) {
+            var component = recordHasher.componentValue(value, i);
+            long componentHash =
+                    component == componentCache.componentValues[i]
+                            ? componentCache.componentHashes[i]
+                            : of(component, recordHasher.componentFields[i]);
+            hash = StableHash.sequence(hash, componentHash);
+        }
+        return hash;
+    }
+
+    /// @param holdingField the field that holds the value, or null if a container does
+    long of(@Nullable Object value, @Nullable Field holdingField) {
+        if (value instanceof Integer number) {
+            return RecordHasher.ofInt(number);
+        }
+        if (value instanceof Boolean booleanValue) {
+            return booleanValue ? TRUE_HASH : FALSE_HASH;
+        }
+        if (value instanceof String text) {
+            return hashString(text);
+        }
+        if (value == null) {
+            return StableHash.NULL_HASH;
+        }
+        return value.getClass() == IMMUTABLE_LIST_CLASS
+                ? hashList(IMMUTABLE_LIST_CLASS.cast(value))
+                : hashComposite(value, holdingField);
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private long hashComposite(Object value, @Nullable Field holdingField) {
+        var strategy = strategyFor(value.getClass());
+        if (strategy.recordHasher != null) {
+            return strategy.recordHasher.hash(this, value);
+        }
+        if (!strategy.hasNoIterationOrder
+                && !equivalence.isComparedByContents(value, holdingField)) {
+            throw new UnhashableValueException();
+        }
+        return switch (strategy.valueKind) {
+            case ENUM -> strategy.enumConstantHashes[((Enum<?>) value).ordinal()];
+            case LIST -> hashList((List<?>) value);
+            case SET -> hashSet((Set<?>) value);
+            case MAP -> hashMap((Map<?, ?>) value);
+            case OPTIONAL -> hashOptional((Optional<?>) value);
+            case SCALAR -> StableHash.of(value);
+            case RECORD, NOT_PLAIN -> throw new UnhashableValueException();
+        };
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private long hashString(String text) {
+        int cacheIndex = text.hashCode() & STRING_CACHE_SIZE - 1;
+        if (!text.equals(cachedStrings[cacheIndex])) {
+            cachedStrings[cacheIndex] = text;
+            cachedStringHashes[cacheIndex] = StableHash.hashString(text);
+        }
+        return cachedStringHashes[cacheIndex];
+    }
+
+    private long hashList(List<?> list) {
+        long hash = StableHash.EMPTY_LIST_HASH;
+        if (list instanceof RandomAccess) {
+            for (int i = 0, size = list.size(); i < size; i++) {
+                hash = StableHash.sequence(hash, hashListElement(list.get(i)));
+            }
+        } else {
+            for (var value : list) {
+                hash = StableHash.sequence(hash, hashListElement(value));
+            }
+        }
+        return hash;
+    }
+
+    private long hashSet(Set<?> set) {
+        long hash = StableHash.EMPTY_SET_HASH;
+        if (!set.isEmpty()) {
+            for (var value : StableSet.unordered(set)) {
+                hash += StableHash.mix(hashNonZero(value));
+            }
+        }
+        return StableHash.mix(hash);
+    }
+
+    private long hashMap(Map<?, ?> map) {
+        long hash = StableHash.EMPTY_MAP_HASH;
+        for (var entry : StableMap.unordered(map).entrySet()) {
+            hash += StableHash.sequence(of(entry.getKey(), null), of(entry.getValue(), null));
+        }
+        return StableHash.mix(hash);
+    }
+
+    private long hashOptional(Optional<?> value) {
+        return StableHash.mix(1 + (value.isEmpty() ? 0 : hashNonZero(value.get())));
+    }
+
+    private long hashListElement(@Nullable Object value) {
+        if (value instanceof Integer number) {
+            return RecordHasher.ofInt(number);
+        }
+        return value instanceof Boolean booleanValue
+                ? booleanValue ? TRUE_HASH : FALSE_HASH
+                : of(value, null);
+    }
+
+    /// Hashes an element of a set or `Optional`.
+    ///
+    /// @throws NotPlainException if the hash is 0, as for the empty string, because the
+    /// container would then have the same hash with and without the element
+    private long hashNonZero(@Nullable Object value) {
+        long hash = of(value, null);
+        if (hash == 0) {
+            throw new UnhashableValueException();
+        }
+        return hash;
+    }
+
+    private HashStrategy strategyFor(Class<?> type) {
+        var cachedStrategy = strategiesByClass.get(type);
+        return cachedStrategy != null ? cachedStrategy : newStrategy(type);
+    }
+
+    private HashStrategy newStrategy(Class<?> type) {
+        var valueKind = kindOf(type);
+        var enumConstantHashes =
+                valueKind != ValueKind.ENUM
+                        ? new long[0]
+                        : Stream.of(
+                                        (type.isEnum() ? type : type.getSuperclass())
+                                                .getEnumConstants())
+                                .mapToLong(StableHash::of)
+                                .toArray();
+        boolean hasNoIterationOrder =
+                valueKind != ValueKind.SET && valueKind != ValueKind.MAP
+                        || type == StableSet.class
+                        || type == StableMap.class
+                        || type.getName().startsWith("java.util.ImmutableCollections");
+        var strategy =
+                new HashStrategy(
+                        valueKind,
+                        valueKind == ValueKind.RECORD ? RecordHasher.of(type) : null,
+                        enumConstantHashes,
+                        hasNoIterationOrder);
+        strategiesByClass.put(type, strategy);
+        return strategy;
+    }
+
+    private ValueKind kindOf(Class<?> type) {
+        return switch (StableHash.STRATEGY_BY_CLASS.get(type)) {
+            case HashingStrategy.OfRecord(var _, var components) ->
+                    kindIfHashable(
+                            ValueKind.RECORD,
+                            components.stream().noneMatch(it -> it.isAnnotationPresent(Added.class))
+                                    && equivalence.isComparedByComponents(type));
+            case HashingStrategy.OfEnum _ -> ValueKind.ENUM;
+            case HashingStrategy.OfOrderedCollection _ ->
+                    kindIfHashable(ValueKind.LIST, List.class.isAssignableFrom(type));
+            case HashingStrategy.OfUnorderedCollection _ ->
+                    kindIfHashable(ValueKind.SET, Set.class.isAssignableFrom(type));
+            case HashingStrategy.OfMap _ -> ValueKind.MAP;
+            case HashingStrategy.OfOptional _ -> ValueKind.OPTIONAL;
+            case HashingStrategy.OfLongOrDouble _, HashingStrategy.OfString _ -> ValueKind.SCALAR;
+            case HashingStrategy.ByHashCode _ ->
+                    kindIfHashable(
+                            ValueKind.SCALAR, StableHash.INJECTIVE_HASH_CODE_TYPES.contains(type));
+            case HashingStrategy.ByStringForm _ ->
+                    kindIfHashable(
+                            ValueKind.SCALAR,
+                            Set.of("java.math", "java.time").contains(type.getPackageName()));
+            case HashingStrategy.OfMultimap _, HashingStrategy.Unsupported _ -> ValueKind.NOT_PLAIN;
+        };
+    }
+
+    private static ValueKind kindIfHashable(ValueKind valueKind, boolean isHashable) {
+        return isHashable ? valueKind : ValueKind.NOT_PLAIN;
+    }
+}

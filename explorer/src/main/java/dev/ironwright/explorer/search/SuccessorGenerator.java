@@ -1,0 +1,72 @@
+package dev.ironwright.explorer.search;
+
+import com.google.common.primitives.ImmutableIntArray;
+
+import dev.ironwright.explorer.Disabled;
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.analysis.DisabledActionExplainer;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.StateVectorCodec;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Computes the successors of individual states, for replay, simulation and interactive
+/// exploration.
+///
+/// Uses the same transition tables as exhaustive search, but accepts and returns model values.
+/// Not thread-safe, and model code runs without a timeout.
+public final class SuccessorGenerator {
+
+    private final Tables transitionTables;
+    private final StateVectorCodec stateConverter;
+    private final Row[] transitionRows;
+
+    public SuccessorGenerator(Instance instance) {
+        transitionTables = new Tables(instance);
+        stateConverter = new StateVectorCodec(transitionTables);
+        transitionRows = new Row[transitionTables.rowsAtMost()];
+    }
+
+    /// Returns the distinct initial states, in a deterministic order.
+    public List<GlobalState> initialStates() {
+        return transitionTables.initial().stream()
+                .map(ImmutableIntArray::copyOf)
+                .distinct()
+                .map(state -> stateConverter.decode(state.toArray()))
+                .toList();
+    }
+
+    /// Returns every transition that is enabled in this state, in a deterministic order.
+    ///
+    /// @throws dev.ironwright.protocols.model.MistakeException when a step of the model fails
+    public List<Trace.Transition> successors(GlobalState state) {
+        var stateVector = stateConverter.encode(state);
+        int transitionRowCount = transitionTables.rowsOf(stateVector, transitionRows);
+        var successors = new ArrayList<Trace.Transition>();
+        for (int rowIndex = 0; rowIndex < transitionRowCount; rowIndex++) {
+            for (int transitionIndex = 0;
+                    transitionIndex < transitionRows[rowIndex].size();
+                    transitionIndex++) {
+                var successor = new Arrival(transitionTables.width());
+                transitionTables.apply(
+                        stateVector, transitionRows[rowIndex], transitionIndex, successor);
+                successors.add(
+                        new Trace.Transition(
+                                transitionRows[rowIndex].event(transitionIndex).step(),
+                                stateConverter.decode(successor.state())));
+            }
+        }
+        return successors;
+    }
+
+    /// Returns every action that is disabled in this state, with the reason.
+    public List<Disabled> disabledActions(GlobalState state) {
+        return new DisabledActionExplainer(transitionTables)
+                .disabledActions(stateConverter.encode(state));
+    }
+}

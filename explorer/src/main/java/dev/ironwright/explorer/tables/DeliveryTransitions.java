@@ -1,0 +1,164 @@
+package dev.ironwright.explorer.tables;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.rows.Channel;
+import dev.ironwright.explorer.rows.Event;
+import dev.ironwright.explorer.rows.LocalCell;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.TransitionAppender.TransitionSource;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Instance.BoundAction;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Builds the transitions for the packets in a channel: their deliveries and, on a lossy
+/// network, their losses.
+final class DeliveryTransitions {
+
+    private final Tables transitionTables;
+    private final ActionResultCache actionResultCache;
+    private final TransitionAppender transitionAppender;
+    private final Instance instance;
+    private final int[][] receiveActionsByHost;
+
+    /// @param clockTick the clock value that the actions read, or [Ticks#ANY_TICK]
+    DeliveryTransitions(
+            Tables transitionTables, ActionResultCache actionResultCache, int clockTick) {
+        this.transitionTables = transitionTables;
+        this.actionResultCache = actionResultCache;
+        transitionAppender = new TransitionAppender(transitionTables, actionResultCache);
+        instance = transitionTables.instance();
+        receiveActionsByHost =
+                ActionsByHost.actionIndexesByHost(instance, Receive.class, clockTick);
+    }
+
+    /// Returns true if the host has a receive action.
+    boolean hasReceiveActions(int hostIndex) {
+        return receiveActionsByHost[hostIndex].length > 0;
+    }
+
+    /// Adds the transitions for a channel content and a receiver state.
+    void addTransitions(
+            Row.Builder rowBuilder, Channel channel, int receiverStateId, int channelContentId) {
+        assert Thread.holdsLock(transitionTables);
+        var network = instance.setup().network();
+        var messageIds = channel.content(channelContentId);
+        int deliverableCount = network.ordered() ? 1 : messageIds.length();
+        for (int packetIndex = 0; packetIndex < deliverableCount; packetIndex++) {
+            if (packetIndex == 0
+                    || messageIds.get(packetIndex) != messageIds.get(packetIndex - 1)) {
+                addDeliveryAt(rowBuilder, channel, receiverStateId, channelContentId, packetIndex);
+            }
+        }
+        if (includesPacketLosses()) {
+            addDropTransitions(rowBuilder, channel, channelContentId);
+        }
+    }
+
+    private void addDeliveryAt(
+            Row.Builder rowBuilder,
+            Channel channel,
+            int receiverStateId,
+            int channelContentId,
+            int packetIndex) {
+        int messageId = channel.content(channelContentId).get(packetIndex);
+        boolean isPacketConsumed = instance.setup().network().consumes();
+        int remainingContentId =
+                isPacketConsumed ? channel.without(channelContentId, packetIndex) : -1;
+        long fingerprintDelta =
+                isPacketConsumed
+                        ? channel.word(remainingContentId) - channel.word(channelContentId)
+                        : 0;
+        addReceiveTransitions(
+                rowBuilder,
+                channel,
+                messageId,
+                new TransitionSource(receiverStateId, remainingContentId, -1, fingerprintDelta));
+    }
+
+    /// Adds the transitions that receive one packet, whatever else the channel contains.
+    void addPacketDelivery(
+            Row.Builder rowBuilder, Channel channel, int receiverStateId, int messageId) {
+        assert Thread.holdsLock(transitionTables);
+        if (instance.setup().network().consumes()) {
+            rowBuilder.consumingMessage(messageId);
+        }
+        addReceiveTransitions(
+                rowBuilder, channel, messageId, new TransitionSource(receiverStateId, -1, -1, 0));
+    }
+
+    private void addReceiveTransitions(
+            Row.Builder rowBuilder,
+            Channel channel,
+            int messageId,
+            TransitionSource transitionSource) {
+        int hostIndex = channel.to();
+        var packet = channel.packet(messageId);
+        var receiverState =
+                transitionTables.states(hostIndex).value(transitionSource.hostStateId());
+        long inputKey = (long) channel.slot() << 32 | messageId;
+        for (int actionIndex : receiveActionsByHost[hostIndex]) {
+            if (acceptsMessage(actionIndex, packet.message())) {
+                var resultKey =
+                        new LocalCell.Key(
+                                actionIndex, hostIndex, transitionSource.hostStateId(), inputKey);
+                transitionAppender.addTransitions(
+                        rowBuilder,
+                        transitionSource,
+                        actionResultCache.getAndMarkReached(resultKey, receiverState, packet));
+            }
+        }
+    }
+
+    /// Returns the indexes of a host's receive actions.
+    int[] receiveActionIndexes(int hostIndex) {
+        return receiveActionsByHost[hostIndex];
+    }
+
+    /// Returns true if the row of a channel content also contains the losses of its packets.
+    boolean includesPacketLosses() {
+        return instance.setup().network().loses() && !transitionTables.hasEnvironment();
+    }
+
+    /// Returns true if some action of the host can receive the message.
+    boolean canReceive(int hostIndex, Message message) {
+        return IntStream.of(receiveActionsByHost[hostIndex])
+                .anyMatch(actionIndex -> acceptsMessage(actionIndex, message));
+    }
+
+    private boolean acceptsMessage(int actionIndex, Message message) {
+        return instance.actions()
+                .get(actionIndex)
+                .type()
+                .message()
+                .orElseThrow()
+                .isInstance(message);
+    }
+
+    private void addDropTransitions(Row.Builder rowBuilder, Channel channel, int channelContentId) {
+        var messageIds = channel.content(channelContentId);
+        boolean isNetworkOrdered = instance.setup().network().ordered();
+        for (int packetIndex = 0; packetIndex < messageIds.length(); packetIndex++) {
+            if (FaultTransitionTable.isDistinctPacket(
+                    messageIds, packetIndex, instance.setup().network())) {
+                int remainingContentId = channel.without(channelContentId, packetIndex);
+                var packet = channel.packet(messageIds.get(packetIndex));
+                var dropStep = new Step.Drop(packet, isNetworkOrdered ? packetIndex : 0);
+                rowBuilder.addTransition(
+                        Row.TransitionWrites.ofEnvironmentStep(-1, remainingContentId, -1),
+                        channel.word(remainingContentId) - channel.word(channelContentId),
+                        new Event(actionResultCache.nextEventId(), -1, dropStep));
+            }
+        }
+    }
+
+    /// Returns the receive actions of a host.
+    List<BoundAction> receiveActionsOf(int hostIndex) {
+        return IntStream.of(receiveActionsByHost[hostIndex])
+                .mapToObj(instance.actions()::get)
+                .toList();
+    }
+}

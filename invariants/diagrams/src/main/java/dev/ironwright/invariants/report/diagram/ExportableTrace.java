@@ -1,0 +1,84 @@
+package dev.ironwright.invariants.report.diagram;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.TraceNote;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/// A trace prepared for export, with its states, sequence diagram and pictures.
+///
+/// @param title a heading such as `paxos violates Agreement`
+/// @param descriptionLines additional lines, such as the command that reproduces the trace
+/// @param fullSequence all steps
+/// @param visibleSequence the steps and hosts that the diagram shows
+/// @param pictures the model's custom picture of each state; empty if it defines none
+public record ExportableTrace(
+        String title,
+        List<String> descriptionLines,
+        TraceTree traceTree,
+        SequenceDiagram fullSequence,
+        VisibleSequence visibleSequence,
+        List<PictureDiagram> pictures,
+        List<TraceNote> notes) {
+
+    public ExportableTrace {
+        descriptionLines = List.copyOf(descriptionLines);
+        pictures = List.copyOf(pictures);
+        notes = List.copyOf(notes);
+    }
+
+    /// Prepares a trace for export.
+    ///
+    /// @param loopStartIndex for a lasso, the zero-based index of the state to which the last step
+    ///   returns
+    public static ExportableTrace of(
+            String title,
+            List<String> descriptionLines,
+            Trace trace,
+            Instance instance,
+            OptionalInt loopStartIndex) {
+        var fullSequence = SequenceDiagramBuilder.of(trace, instance).withLoopTo(loopStartIndex);
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                TraceTree.of(trace, instance),
+                fullSequence,
+                VisibleSequence.of(fullSequence),
+                StatePictures.hasPictures(instance)
+                        ? PictureDiagram.layOutAll(
+                                StatePictures.drawStates(instance, trace.states()))
+                        : List.of(),
+                List.of());
+    }
+
+    /// Returns this trace with the diagram as it is displayed.
+    public ExportableTrace withVisibleSequence(VisibleSequence displayedSequence) {
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                traceTree,
+                fullSequence,
+                displayedSequence,
+                pictures,
+                notes);
+    }
+
+    public ExportableTrace withNotes(List<TraceNote> traceNotes) {
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                traceTree,
+                fullSequence,
+                visibleSequence,
+                pictures,
+                traceNotes);
+    }
+
+    SequenceLayout layout() {
+        return SequenceLayout.atNaturalWidth(visibleSequence);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.ironwright.invariants.report.diagram;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/// The content of a sequence diagram, before layout: one lane per host and one row per step.
+///
+/// @param rows one per state; the first is the initial state
+/// @param specificationRows the corresponding steps of a refined specification, shown in a
+///     separate lane
+/// @param loopStartRow for a lasso, the row that the last row returns to
+public record SequenceDiagram(
+        List<Lane> lanes,
+        List<DiagramRow> rows,
+        List<Arrow> arrows,
+        List<DiagramRow> specificationRows,
+        OptionalInt loopStartRow) {
+
+    public static final SequenceDiagram EMPTY =
+            new SequenceDiagram(List.of(), List.of(), List.of());
+
+    /// A lifeline of a sequence diagram: a host or the shared variables.
+    ///
+    /// @param roleIndex the index of the host's role, which selects the colour
+    public record Lane(String name, int roleIndex) {}
+
+    /// One step in a sequence diagram.
+    ///
+    /// @param laneIndex the lane of the acting host; -1 for the initial state and for environment
+    ///   steps
+    public record DiagramRow(int index, int laneIndex, String title) {}
+
+    /// An arrow in a sequence diagram: a packet, or a write to the shared variables.
+    ///
+    /// @param sendRow the row of the sending step
+    /// @param endRow the row where the arrow ends; one past the last row if it is still in
+    ///   flight
+    public record Arrow(
+            String label,
+            int senderLane,
+            int sendRow,
+            int receiverLane,
+            int endRow,
+            PacketOutcome outcome) {}
+
+    /// The outcome of a packet in a trace, which determines the style of its arrow.
+    public enum PacketOutcome {
+        /// A step received it.
+        RECEIVED,
+        /// A step read it, among others, in its inbox.
+        READ,
+        /// The network lost it.
+        DROPPED,
+        /// It is still in the network at the end.
+        PENDING,
+        /// Not a packet: the step wrote the shared variables.
+        WRITTEN
+    }
+
+    public SequenceDiagram {
+        lanes = List.copyOf(lanes);
+        rows = List.copyOf(rows);
+        arrows = List.copyOf(arrows);
+        specificationRows = List.copyOf(specificationRows);
+    }
+
+    /// Creates a finite diagram without a specification lane.
+    public SequenceDiagram(List<Lane> lanes, List<DiagramRow> rows, List<Arrow> arrows) {
+        this(lanes, rows, arrows, List.of(), OptionalInt.empty());
+    }
+
+    /// Returns a copy whose last row loops back to the given row.
+    public SequenceDiagram withLoopTo(OptionalInt loopStartRow) {
+        return new SequenceDiagram(lanes, rows, arrows, specificationRows, loopStartRow);
+    }
+
+    /// Returns a copy with the given title for its first row.
+    public SequenceDiagram withFirstRowTitle(String title) {
+        var retitledRows = new ArrayList<>(rows);
+        retitledRows.set(0, new DiagramRow(0, -1, title));
+        return new SequenceDiagram(lanes, retitledRows, arrows, specificationRows, loopStartRow);
+    }
+}

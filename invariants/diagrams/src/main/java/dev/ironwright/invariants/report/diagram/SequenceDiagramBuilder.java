@@ -1,0 +1,291 @@
+package dev.ironwright.invariants.report.diagram;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.Inboxes;
+import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTrees;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Builds a sequence diagram from a trace by matching each receive or loss with its send. Among
+/// identical packets in flight, the oldest is matched.
+public final class SequenceDiagramBuilder {
+
+    /// Tests whether an action reads a given message from its inbox.
+    @FunctionalInterface
+    private interface InboxFilter {
+        boolean readsMessage(Action<?> action, Message message);
+    }
+
+    private static final class SentPacket {
+        private final Packet<?> packet;
+        private final int sendRow;
+        private boolean isRemoved;
+        private boolean wasDelivered;
+
+        private SentPacket(Packet<?> packet, int sendRow) {
+            this.packet = packet;
+            this.sendRow = sendRow;
+        }
+    }
+
+    private final Trace trace;
+    private final boolean omitsSteps;
+    private final boolean deliveryRemovesPacket;
+    private final CallFormatter callFormatter;
+    private final InboxFilter inboxFilter;
+    private final List<HostId> hostIds;
+    private final List<SentPacket> sentPackets = new ArrayList<>();
+    private final ListMultimap<Packet<?>, SentPacket> sentCopiesByPacket =
+            ArrayListMultimap.create();
+
+    /// The roles of hosts outside the trace, such as external clients.
+    private final Set<String> externalRoles = new LinkedHashSet<>();
+
+    private final List<DiagramRow> rows = new ArrayList<>();
+    private final List<Arrow> arrows = new ArrayList<>();
+
+    /// Creates a builder. `omitsSteps` means that the trace omits some steps.
+    private SequenceDiagramBuilder(
+            Trace trace, Instance instance, boolean omitsSteps, InboxFilter inboxFilter) {
+        this.trace = trace;
+        this.omitsSteps = omitsSteps;
+        this.deliveryRemovesPacket = omitsSteps || instance.setup().network().consumes();
+        this.callFormatter = CallFormatter.of(instance);
+        this.inboxFilter = inboxFilter;
+        this.hostIds = trace.initial().hosts().stream().map(host -> host.id()).toList();
+    }
+
+    /// The diagram of a trace.
+    public static SequenceDiagram of(Trace trace, Instance instance) {
+        return new SequenceDiagramBuilder(
+                        trace,
+                        instance,
+                        false,
+                        (action, message) -> Inboxes.actionReadsMessage(instance, action, message))
+                .build();
+    }
+
+    /// Returns the diagram of selected steps of a running system, in which each packet is
+    /// received once. The packets of the first state have a known sender but no known sending
+    /// step.
+    public static SequenceDiagram ofPartialTrace(Trace trace, Instance instance) {
+        return new SequenceDiagramBuilder(
+                        trace,
+                        instance,
+                        true,
+                        (action, message) -> Inboxes.actionReadsMessage(instance, action, message))
+                .build();
+    }
+
+    private SequenceDiagram build() {
+        rows.add(new DiagramRow(0, -1, "Initial state"));
+        trace.initial().network().forEach(packet -> addSentPacket(packet, 0));
+        for (int i = 0; i < trace.transitions().size(); i++) {
+            addStep(i + 1, trace.transitions().get(i));
+        }
+        int rowCount = rows.size();
+        sentPackets.stream()
+                // A running host logs no step for an ignored packet, so it would seem in
+                // flight.
+                .filter(sentPacket ->
+                        !omitsSteps && !sentPacket.isRemoved && !sentPacket.wasDelivered)
+                .forEach(sentPacket -> addArrow(sentPacket, rowCount, PacketOutcome.PENDING));
+        return new SequenceDiagram(buildLanes(), rows, arrows);
+    }
+
+    private void addStep(int rowIndex, Trace.Transition transition) {
+        var stateBefore =
+                rowIndex == 1 ? trace.initial() : trace.transitions().get(rowIndex - 2).after();
+        switch (transition.step()) {
+            case Step.Taken(var host, var action, var receivedPacket, var packetsSent) -> {
+                rows.add(
+                        new DiagramRow(
+                                rowIndex, hostIds.indexOf(host), callFormatter.formatCall(action)));
+                receivedPacket.ifPresent(packet -> recordReceive(rowIndex, packet));
+                addInboxReadArrows(rowIndex, host, action);
+                addSharedWriteArrow(
+                        rowIndex, hostIds.indexOf(host), stateBefore, transition.after());
+                packetsSent.forEach(packet -> recordSend(rowIndex, packet));
+            }
+            case Step.Shared(var action) ->
+                    rows.add(
+                            new DiagramRow(
+                                    rowIndex, hostIds.size(), callFormatter.formatCall(action)));
+            case Step.Drop(var packet, var queuePosition) -> {
+                rows.add(new DiagramRow(rowIndex, -1, "the network loses a packet"));
+                oldestInFlight(packet, queuePosition)
+                        .ifPresent(sentPacket -> {
+                            sentPacket.isRemoved = true;
+                            addArrow(sentPacket, rowIndex, PacketOutcome.DROPPED);
+                        });
+            }
+            case Step.Duplicate(var packet, var _) -> {
+                rows.add(new DiagramRow(rowIndex, -1, "the network duplicates a packet"));
+                addSentPacket(packet, rowIndex);
+            }
+            case Step.Environmental environmentStep ->
+                    rows.add(new DiagramRow(rowIndex, -1, environmentStep.words()));
+        }
+    }
+
+    private void recordSend(int rowIndex, Packet<?> packet) {
+        if (!hostIds.contains(packet.destination())) {
+            addArrow(new SentPacket(packet, rowIndex), rowIndex, PacketOutcome.RECEIVED);
+        } else if (deliveryRemovesPacket || oldestInFlight(packet, 0).isEmpty()) {
+            addSentPacket(packet, rowIndex);
+        }
+    }
+
+    private void addSentPacket(Packet<?> packet, int rowIndex) {
+        var sentPacket = new SentPacket(packet, rowIndex);
+        sentPackets.add(sentPacket);
+        sentCopiesByPacket.put(packet, sentPacket);
+    }
+
+    private void recordReceive(int rowIndex, Packet<?> packet) {
+        oldestInFlight(packet, 0)
+                .ifPresent(sentPacket -> {
+                    sentPacket.isRemoved = deliveryRemovesPacket;
+                    sentPacket.wasDelivered = true;
+                    addArrow(sentPacket, rowIndex, PacketOutcome.RECEIVED);
+                });
+    }
+
+    /// Adds an arrow for each packet that the action reads from the host's inbox, unless an
+    /// earlier step has already read that packet.
+    private void addInboxReadArrows(int rowIndex, HostId host, Action<?> action) {
+        if (!(action instanceof ReadInbox)) {
+            return;
+        }
+        for (var sentPacket : sentPackets) {
+            if (!sentPacket.wasDelivered
+                    && sentPacket.packet.destination().equals(host)
+                    && inboxFilter.readsMessage(action, sentPacket.packet.message())) {
+                sentPacket.wasDelivered = true;
+                addArrow(sentPacket, rowIndex, PacketOutcome.READ);
+            }
+        }
+    }
+
+    private void addSharedWriteArrow(
+            int rowIndex, int laneIndex, GlobalState stateBefore, GlobalState stateAfter) {
+        if (stateAfter.shared().isPresent() && !stateAfter.shared().equals(stateBefore.shared())) {
+            var changeTexts =
+                    StateDifference.between(
+                                    "",
+                                    ValueTrees.of(stateBefore.shared().orElseThrow()),
+                                    ValueTrees.of(stateAfter.shared().get()))
+                            .stream()
+                            .map(SequenceDiagramBuilder::describeChange)
+                            .toList();
+            arrows.add(
+                    new Arrow(
+                            String.join(", ", changeTexts),
+                            laneIndex,
+                            rowIndex,
+                            hostIds.size(),
+                            rowIndex,
+                            PacketOutcome.WRITTEN));
+        }
+    }
+
+    /// Formats a change of the shared variables, such as `turn = 1`.
+    private static String describeChange(StateDifference change) {
+        var fieldPath = change.valuePath().replaceFirst("^\\.", "");
+        return switch (change) {
+            case StateDifference.Replaced(var _, var _, var newValue) ->
+                    fieldPath + " = " + ValueText.format(newValue);
+            case StateDifference.Added(var _, var element) ->
+                    fieldPath + " + " + ValueText.format(element);
+            case StateDifference.Removed(var _, var element) ->
+                    fieldPath + " − " + ValueText.format(element);
+        };
+    }
+
+    /// Returns the in-flight copy of a packet at index `queuePosition` in its channel. If
+    /// `queuePosition` is 0, returns the oldest copy.
+    private Optional<SentPacket> oldestInFlight(Packet<?> packet, int queuePosition) {
+        return sentCopiesByPacket.get(packet).stream()
+                .filter(sentPacket -> !sentPacket.isRemoved)
+                .skip(Math.min(queuePosition, countCopiesBefore(packet, queuePosition)))
+                .findFirst();
+    }
+
+    /// Counts the copies of a packet among the first `queuePosition` packets in its channel.
+    private long countCopiesBefore(Packet<?> packet, int queuePosition) {
+        return queuePosition == 0
+                ? 0
+                : sentPackets.stream()
+                        .filter(sentPacket -> !sentPacket.isRemoved)
+                        .filter(sentPacket -> sentPacket.packet.source().equals(packet.source()))
+                        .filter(sentPacket ->
+                                sentPacket.packet.destination().equals(packet.destination()))
+                        .limit(queuePosition)
+                        .filter(sentPacket -> sentPacket.packet.equals(packet))
+                        .count();
+    }
+
+    /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the
+    /// row where it ends.
+    private void addArrow(SentPacket sentPacket, int endRow, PacketOutcome outcome) {
+        arrows.add(
+                new Arrow(
+                        ValueText.formatAsCall(sentPacket.packet.message()),
+                        laneOf(sentPacket.packet.source()),
+                        hasKnownSend(sentPacket) ? sentPacket.sendRow : endRow,
+                        laneOf(sentPacket.packet.destination()),
+                        endRow,
+                        outcome));
+    }
+
+    private boolean hasKnownSend(SentPacket sentPacket) {
+        return hostIds.contains(sentPacket.packet.source())
+                && !(omitsSteps && sentPacket.sendRow == 0);
+    }
+
+    /// Returns the lane of a host. Hosts outside the trace share the last lane.
+    private int laneOf(HostId host) {
+        int laneIndex = hostIds.indexOf(host);
+        if (laneIndex < 0) {
+            externalRoles.add(host.role());
+            return hostIds.size() + (trace.initial().shared().isPresent() ? 1 : 0);
+        }
+        return laneIndex;
+    }
+
+    private List<Lane> buildLanes() {
+        var roleNames = hostIds.stream().map(HostId::role).distinct().toList();
+        var lanes = new ArrayList<Lane>();
+        hostIds.forEach(
+                host -> lanes.add(new Lane(host.toString(), roleNames.indexOf(host.role()))));
+        if (trace.initial().shared().isPresent()) {
+            lanes.add(new Lane("shared", roleNames.size()));
+        }
+        if (!externalRoles.isEmpty()) {
+            lanes.add(new Lane(String.join(", ", externalRoles), roleNames.size()));
+        }
+        return lanes;
+    }
+}

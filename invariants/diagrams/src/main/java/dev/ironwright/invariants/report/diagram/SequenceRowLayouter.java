@@ -1,0 +1,273 @@
+package dev.ironwright.invariants.report.diagram;
+
+import dev.ironwright.invariants.report.diagram.LabelPlacer.HorizontalSpan;
+import dev.ironwright.invariants.report.diagram.PacketRoutes.Route;
+import dev.ironwright.invariants.report.diagram.PacketRoutes.RouteKind;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.ArrowLine;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.LineTip;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.MessageCaption;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.RowLayout;
+import dev.ironwright.invariants.report.diagram.SequenceLayout.StepTitle;
+
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Lays out the rows of a sequence diagram from top to bottom. A row holds the far ends of split
+/// arrows, then the step's title, then one labelled line for each message that the step sends.
+final class SequenceRowLayouter {
+
+    /// The width of the loop of a packet that a host sends to itself.
+    private static final double SELF_LOOP_WIDTH = 26;
+
+    /// The size of the hook at the end of a line that leads to no step.
+    private static final double HOOK_SIZE = 10;
+
+    private static final double ARROWHEAD_LENGTH = 11;
+
+    /// A line that runs down towards a row that is not laid out yet.
+    private record OpenArrow(Arrow arrow, List<Point2D> points, LineTip startTip) {
+
+        double currentX() {
+            return points.getLast().getX();
+        }
+    }
+
+    private final SequenceDiagram sequence;
+    private final LaneGrid grid;
+    private final PacketRoutes packetRoutes;
+    private final LabelPlacer labelPlacer;
+    private final DeliveryStatus deliveryStatus;
+    private final Map<Integer, DiagramRow> specificationRows = new HashMap<>();
+    private final List<OpenArrow> openArrows = new ArrayList<>();
+    private final List<MessageCaption> captions = new ArrayList<>();
+    private final List<ArrowLine> wires = new ArrayList<>();
+    private double cursorY;
+
+    SequenceRowLayouter(VisibleSequence visibleSequence, LaneGrid grid, int maxLabelLines) {
+        this.grid = grid;
+        sequence = visibleSequence.sequence();
+        packetRoutes = new PacketRoutes(sequence);
+        labelPlacer = new LabelPlacer(grid, maxLabelLines);
+        deliveryStatus = new DeliveryStatus(visibleSequence);
+        sequence.specificationRows().forEach(row -> specificationRows.put(row.index(), row));
+    }
+
+    List<RowLayout> layOutRows() {
+        return sequence.rows().stream().map(this::layOutRow).toList();
+    }
+
+    private RowLayout layOutRow(DiagramRow row) {
+        double rowTopY = cursorY;
+        captions.clear();
+        wires.clear();
+        packetRoutes.routesEnteringRow(row.index()).forEach(this::startIncomingArrow);
+        var arrivingArrows =
+                openArrows.stream().filter(it -> it.arrow.endRow() == row.index()).toList();
+        boolean arrivesOffLifeline =
+                arrivingArrows.stream()
+                        .anyMatch(it -> it.currentX() != grid.lifelineX(it.arrow.receiverLane()));
+        cursorY +=
+                arrivesOffLifeline
+                        ? ARROWHEAD_LENGTH + 7
+                        : arrivingArrows.isEmpty() ? 7 : ARROWHEAD_LENGTH - 2;
+        // A lost packet ends next to the title, so the title must avoid its line.
+        openArrows.removeIf(it -> it.arrow.endRow() == row.index() && !isLost(it.arrow));
+        var titles = placeTitles(row);
+        openArrows.removeIf(it -> it.arrow.endRow() == row.index());
+        var titleBox = titles.getFirst().label().bounds();
+        arrivingArrows.forEach(openArrow -> finishArrow(openArrow, titleBox));
+        cursorY =
+                titles.stream()
+                        .mapToDouble(it -> it.label().bounds().getMaxY())
+                        .max()
+                        .orElseThrow();
+        packetRoutes
+                .routesLeavingRow(row.index())
+                .forEach(routesOfMessage -> addOutgoingArrows(routesOfMessage, row, titleBox));
+        cursorY += 5;
+        return new RowLayout(rowTopY, cursorY, titles, List.copyOf(captions), List.copyOf(wires));
+    }
+
+    private List<StepTitle> placeTitles(DiagramRow row) {
+        var specificationRow = specificationRows.get(row.index());
+        var pageSpan = labelPlacer.pageSpan();
+        if (specificationRow == null) {
+            return List.of(
+                    new StepTitle(
+                            row, labelPlacer.placeTitle(row, cursorY, pageSpan, verticalLineXs())));
+        }
+        double titleRightLimit =
+                grid.lifelineX(specificationRow.laneIndex()) - grid.laneSpacing() / 2;
+        var stepTitle =
+                labelPlacer.placeTitle(
+                        row,
+                        cursorY,
+                        new HorizontalSpan(pageSpan.left(), titleRightLimit),
+                        verticalLineXs());
+        var remainingSpan =
+                new HorizontalSpan(stepTitle.bounds().getMaxX() + HOOK_SIZE, pageSpan.right());
+        var specificationTitle =
+                labelPlacer.placeTitle(specificationRow, cursorY, remainingSpan, verticalLineXs());
+        return List.of(
+                new StepTitle(row, stepTitle), new StepTitle(specificationRow, specificationTitle));
+    }
+
+    /// Returns the x coordinates of the vertical arrow segments that text must avoid at the
+    /// current y position, followed by `additionalXs`.
+    private List<Double> verticalLineXs(double... additionalXs) {
+        var xPositions = new ArrayList<Double>();
+        openArrows.forEach(openArrow -> xPositions.add(openArrow.currentX()));
+        for (double x : additionalXs) {
+            xPositions.add(x);
+        }
+        return xPositions;
+    }
+
+    /// Starts an incoming arrow that is not connected to its sending step, because that step
+    /// is unknown or too far up in the diagram.
+    private void startIncomingArrow(Route route) {
+        var arrow = route.arrow();
+        double receiverX = grid.lifelineX(arrow.receiverLane());
+        int inwardDirection = grid.directionToCentre(arrow.receiverLane());
+        double startX =
+                arrow.senderLane() == arrow.receiverLane()
+                        ? receiverX + inwardDirection * SELF_LOOP_WIDTH
+                        : grid.lifelineX(arrow.senderLane())
+                                + grid.directionToCentre(arrow.senderLane()) * HOOK_SIZE;
+        addCaption(
+                List.of(route),
+                deliveryStatus.remarkAtReceiver(route),
+                new HorizontalSpan(startX, startX).extendedTo(receiverX),
+                startX);
+        if (isLost(arrow)) {
+            var points =
+                    List.of(
+                            point(startX, cursorY),
+                            point(receiverX + inwardDirection * HOOK_SIZE, cursorY));
+            wires.add(new ArrowLine(arrow, points, LineTip.DOT, LineTip.CROSS));
+        } else {
+            openArrows.add(
+                    new OpenArrow(
+                            arrow,
+                            List.of(point(startX, cursorY), point(receiverX, cursorY)),
+                            LineTip.DOT));
+        }
+        cursorY += 5;
+    }
+
+    private void finishArrow(OpenArrow openArrow, Rectangle2D titleBox) {
+        var points = new ArrayList<>(openArrow.points);
+        if (isLost(openArrow.arrow)) {
+            points.add(point(openArrow.currentX(), titleBox.getCenterY()));
+            wires.add(new ArrowLine(openArrow.arrow, points, openArrow.startTip, LineTip.CROSS));
+            return;
+        }
+        double lifelineX = grid.lifelineX(openArrow.arrow.receiverLane());
+        if (openArrow.currentX() != lifelineX) {
+            points.add(point(openArrow.currentX(), titleBox.getY() - ARROWHEAD_LENGTH - 2));
+            points.add(point(lifelineX, titleBox.getY() - ARROWHEAD_LENGTH - 2));
+        }
+        points.add(point(lifelineX, titleBox.getY()));
+        wires.add(new ArrowLine(openArrow.arrow, points, openArrow.startTip, LineTip.HEAD));
+    }
+
+    /// Adds the label and the arrows for a message that a step sends to one or more hosts.
+    private void addOutgoingArrows(
+            List<Route> routesOfMessage, DiagramRow row, Rectangle2D titleBox) {
+        int senderLane = routesOfMessage.getFirst().arrow().senderLane();
+        double senderX = grid.lifelineX(senderLane);
+        boolean startsAtStep = senderLane == row.laneIndex();
+        var arrowSpan = new HorizontalSpan(senderX, senderX);
+        for (var route : routesOfMessage) {
+            arrowSpan = arrowSpan.extendedTo(arrowTailPoints(route, 0).getFirst().getX());
+        }
+        addCaption(
+                routesOfMessage,
+                deliveryStatus.remarkAtSender(routesOfMessage),
+                arrowSpan,
+                senderX);
+        double bottomY = cursorY;
+        for (var route : routesOfMessage) {
+            var points = new ArrayList<Point2D>();
+            if (startsAtStep) {
+                points.add(point(senderX, titleBox.getMaxY()));
+            }
+            points.add(point(senderX, cursorY));
+            points.addAll(arrowTailPoints(route, cursorY));
+            var startTip = startsAtStep ? LineTip.NONE : LineTip.DOT;
+            bottomY = Math.max(bottomY, points.getLast().getY());
+            switch (route.kind()) {
+                case CONNECTED -> openArrows.add(new OpenArrow(route.arrow(), points, startTip));
+                case PENDING ->
+                        wires.add(new ArrowLine(route.arrow(), points, startTip, LineTip.RING));
+                case SPLIT ->
+                        wires.add(new ArrowLine(route.arrow(), points, startTip, LineTip.DOT));
+                case OUTGOING, INCOMING ->
+                        wires.add(new ArrowLine(route.arrow(), points, startTip, LineTip.HEAD));
+            }
+        }
+        cursorY = bottomY + 3;
+    }
+
+    /// Returns the points of an arrow from the end of its horizontal segment onwards.
+    ///
+    /// @param segmentY the y coordinate of that segment
+    private List<Point2D> arrowTailPoints(Route route, double segmentY) {
+        var arrow = route.arrow();
+        double lifelineX = grid.lifelineX(arrow.receiverLane());
+        int inwardDirection = grid.directionToCentre(arrow.receiverLane());
+        boolean isSelfSend = arrow.senderLane() == arrow.receiverLane();
+        if (route.kind() == RouteKind.OUTGOING) {
+            return List.of(
+                    point(
+                            isSelfSend ? lifelineX + inwardDirection * SELF_LOOP_WIDTH : lifelineX,
+                            segmentY));
+        }
+        double turnX = lifelineX + inwardDirection * (isSelfSend ? SELF_LOOP_WIDTH : HOOK_SIZE);
+        if (route.kind() != RouteKind.CONNECTED) {
+            return List.of(point(turnX, segmentY), point(turnX, segmentY + HOOK_SIZE - 1));
+        }
+        double trackX = grid.trackX(arrow.receiverLane(), route.trackIndex());
+        return isSelfSend
+                ? List.of(
+                        point(turnX, segmentY),
+                        point(turnX, segmentY + 8),
+                        point(trackX, segmentY + 8))
+                : List.of(point(trackX, segmentY));
+    }
+
+    /// Adds the label of a message, and advances `cursorY` to where the message's arrow is drawn
+    /// below the label.
+    private void addCaption(
+            List<Route> routesOfMessage,
+            String statusText,
+            HorizontalSpan arrowSpan,
+            double senderX) {
+        var arrows = routesOfMessage.stream().map(Route::arrow).toList();
+        var label =
+                labelPlacer.placeCaption(
+                        arrows.getFirst().label(),
+                        statusText,
+                        cursorY + 3,
+                        arrowSpan,
+                        senderX,
+                        verticalLineXs(senderX));
+        captions.add(new MessageCaption(label, arrows));
+        cursorY = label.bounds().getMaxY() + 3;
+    }
+
+    private static boolean isLost(Arrow arrow) {
+        return arrow.outcome() == PacketOutcome.DROPPED;
+    }
+
+    private static Point2D point(double x, double y) {
+        return new Point2D.Double(x, y);
+    }
+}

@@ -1,0 +1,232 @@
+package dev.ironwright.invariants.report.diagram;
+
+import com.google.common.base.Splitter;
+import com.google.common.io.Resources;
+import com.google.common.xml.XmlEscapers;
+
+import dev.ironwright.invariants.itf.TraceNote;
+import dev.ironwright.invariants.report.PacketEnvelope;
+import dev.ironwright.invariants.report.StateSnapshot;
+import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.ValueTree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Exports a trace as a self-contained HTML page with its steps, notes, diagrams and states.
+final class TraceHtmlExporter {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
+
+    /// The room for the diagram between the steps and the state, on a laptop's screen.
+    private static final double DIAGRAM_WIDTH = 760;
+
+    private final ExportableTrace exportableTrace;
+    private final SequenceLayout layout;
+
+    private TraceHtmlExporter(ExportableTrace exportableTrace) {
+        this.exportableTrace = exportableTrace;
+        layout = SequenceLayout.atNaturalWidth(exportableTrace.visibleSequence(), DIAGRAM_WIDTH);
+    }
+
+    static String renderHtml(ExportableTrace exportableTrace) {
+        return new TraceHtmlExporter(exportableTrace).render();
+    }
+
+    /// Fills in the page template in a single pass, so that text from the model is never
+    /// treated as a placeholder.
+    private String render() {
+        var htmlByPlaceholder =
+                Map.of(
+                        "title",
+                        escapeXml(exportableTrace.title()),
+                        "about",
+                        descriptionHtml(),
+                        "steps",
+                        stepsHtml(),
+                        "diagram",
+                        SvgPen.renderSvg(SequenceDrawing.ofWholeDiagram(layout)),
+                        "states",
+                        statesHtml(),
+                        "pictures",
+                        picturesHtml(),
+                        "header",
+                        SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
+                        "notes",
+                        notesHtml());
+        return PLACEHOLDER
+                .matcher(loadTemplate())
+                .replaceAll(
+                        match -> Matcher.quoteReplacement(htmlByPlaceholder.get(match.group(1))));
+    }
+
+    private static String loadTemplate() {
+        try {
+            return Resources.toString(
+                    Resources.getResource(TraceHtmlExporter.class, "trace-page.html"),
+                    StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String descriptionHtml() {
+        return exportableTrace.descriptionLines().stream()
+                .map(line -> "<p>" + escapeXml(line) + "</p>\n")
+                .collect(Collectors.joining());
+    }
+
+    private String stepsHtml() {
+        var annotatedStates =
+                exportableTrace.notes().stream()
+                        .map(TraceNote::stateIndex)
+                        .collect(Collectors.toSet());
+        return exportableTrace.fullSequence().rows().stream()
+                .map(row -> stepHtml(row, annotatedStates.contains(row.index())))
+                .collect(Collectors.joining());
+    }
+
+    /// Returns the HTML list item for a step. Its attributes locate the step in the sequence
+    /// diagram.
+    private String stepHtml(SequenceDiagram.DiagramRow row, boolean hasNote) {
+        var rowLayout =
+                layout.rowLayouts()
+                        .get(exportableTrace.visibleSequence().nearestRowOfStep(row.index()));
+        var hostName =
+                row.laneIndex() < 0
+                        ? ""
+                        : exportableTrace.fullSequence().lanes().get(row.laneIndex()).name();
+        return "<li data-x=\"%s\" data-top=\"%s\" data-height=\"%s\"%s><b>%s</b> %s</li>\n"
+                .formatted(
+                        Math.round(rowLayout.titleBounds().getCenterX()),
+                        Math.round(SequenceLayout.HEADER_HEIGHT + rowLayout.topY()),
+                        Math.round(rowLayout.bottomY() - rowLayout.topY()),
+                        hasNote ? " class=\"annotated\"" : "",
+                        escapeXml(hostName),
+                        escapeXml(row.title()));
+    }
+
+    private String notesHtml() {
+        var html = new StringBuilder();
+        for (var note : exportableTrace.notes()) {
+            for (var paragraph : Splitter.onPattern("\\R\\s*\\R").split(note.text())) {
+                html.append(
+                        "<p data-state=\"%s\">%s</p>\n"
+                                .formatted(note.stateIndex(), escapeXml(paragraph)));
+            }
+        }
+        return html.toString();
+    }
+
+    private String picturesHtml() {
+        return exportableTrace.pictures().stream()
+                .map(picture -> SvgPen.renderSvg(new PictureDrawing(picture, PictureColours.LIGHT)))
+                .collect(Collectors.joining());
+    }
+
+    private String statesHtml() {
+        return IntStream.range(0, exportableTrace.traceTree().stateCount())
+                .mapToObj(stateIndex ->
+                        stateHtml(
+                                stateIndex == 0
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                exportableTrace
+                                                        .traceTree()
+                                                        .stateBeforeStep(stateIndex - 1)),
+                                exportableTrace.traceTree().stateBeforeStep(stateIndex)))
+                .collect(Collectors.joining());
+    }
+
+    private static String stateHtml(
+            Optional<StateSnapshot> previousState, StateSnapshot currentState) {
+        var html = new StringBuilder("<section hidden>\n");
+        var oldVariables =
+                previousState
+                        .map(TraceHtmlExporter::variablesByName)
+                        .orElseGet(() -> variablesByName(currentState));
+        variablesByName(currentState)
+                .forEach((name, value) ->
+                        appendVariableTable(name, oldVariables.get(name), value, html));
+        html.append("<h3>network</h3>\n<ul>\n");
+        var packets = currentState.packetsInFlight();
+        var earlierPackets =
+                new ArrayList<>(previousState.map(StateSnapshot::packetsInFlight).orElse(packets));
+        for (var packet : packets) {
+            var openingTag = earlierPackets.remove(packet) ? "<li>" : "<li class=\"new\">";
+            for (var packetGroup : PacketEnvelope.groupBySourceAndMessage(List.of(packet))) {
+                html.append(openingTag).append(escapeXml(packetGroup.toString())).append("</li>\n");
+            }
+        }
+        return html.append("</ul>\n</section>\n").toString();
+    }
+
+    private static void appendVariableTable(
+            String name,
+            @Nullable ValueTree previousValue,
+            ValueTree currentValue,
+            StringBuilder html) {
+        html.append("<h3>").append(escapeXml(name)).append("</h3>\n<table>\n");
+        Map<String, ValueTree> oldFields =
+                previousValue == null ? Map.of() : fieldsOf(previousValue);
+        fieldsOf(currentValue)
+                .forEach((fieldName, value) ->
+                        html.append(fieldRowHtml(fieldName, oldFields.get(fieldName), value)));
+        html.append("</table>\n");
+    }
+
+    private static String fieldRowHtml(
+            String fieldName, @Nullable ValueTree previousValue, ValueTree currentValue) {
+        var fieldNameHtml = escapeXml(fieldName);
+        var valueHtml = escapeXml(ValueText.format(currentValue));
+        if (currentValue.equals(previousValue)) {
+            return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(fieldNameHtml, valueHtml);
+        }
+        var oldValueHtml =
+                previousValue == null
+                        ? ""
+                        : "<del>%s</del> ".formatted(escapeXml(ValueText.format(previousValue)));
+        return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n"
+                .formatted(fieldNameHtml, oldValueHtml, valueHtml);
+    }
+
+    /// Returns each host's state, and the shared, ghost and environment variables, keyed by
+    /// display name.
+    private static Map<String, ValueTree> variablesByName(StateSnapshot state) {
+        var variables = new LinkedHashMap<>(state.statesByHost());
+        state.sharedVariables().ifPresent(it -> variables.put("shared variables", it));
+        state.ghostVariables().ifPresent(it -> variables.put("ghost variables", it));
+        state.environment().ifPresent(it -> variables.put("environment", it));
+        return variables;
+    }
+
+    private static Map<String, ValueTree> fieldsOf(ValueTree value) {
+        return switch (value) {
+            case ValueTree.RecordFields(var fields, var _) -> fields;
+            case ValueTree.Variant(var variantName, ValueTree.RecordFields(var fields, var _))
+                    when !fields.isEmpty() -> {
+                var fieldsWithTag = new LinkedHashMap<String, ValueTree>();
+                fieldsWithTag.put("", new ValueTree.Text(variantName));
+                fieldsWithTag.putAll(fields);
+                yield fieldsWithTag;
+            }
+            default -> Map.of("", value);
+        };
+    }
+
+    private static String escapeXml(String text) {
+        return XmlEscapers.xmlContentEscaper().escape(text);
+    }
+}

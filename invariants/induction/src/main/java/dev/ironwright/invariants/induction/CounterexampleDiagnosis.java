@@ -1,0 +1,245 @@
+package dev.ironwright.invariants.induction;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.counterexample.Counterexample;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
+import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
+import dev.ironwright.invariants.induction.counterexample.RelevanceAnalysis;
+import dev.ironwright.invariants.induction.domain.GlobalStateConverter;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.induction.lemma.LemmaLanguage;
+import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
+import dev.ironwright.invariants.induction.sample.NearbyBounds;
+import dev.ironwright.invariants.induction.sample.StateSample;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
+import dev.ironwright.invariants.induction.solver.SolverQuery;
+import dev.ironwright.invariants.induction.solver.SolverResult;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Explains counterexamples to induction: the parts that matter, whether they are reachable, and a
+/// lemma that excludes them.
+final class CounterexampleDiagnosis {
+    private static final Duration SUGGESTION_TIME_LIMIT = Duration.ofSeconds(10);
+
+    private static final int MAX_TRAINING_INSTANCES = 12;
+    private static final int MAX_LEMMA_CANDIDATES = 4;
+
+    private final InductionProblem problem;
+    private final ReachabilitySearch reachability;
+    private final Supplier<LemmaFinder> lemmaFinder;
+    private final JavaSourceFormatter javaText;
+    private final Set<String> usedClaimNames;
+    private final Map<String, ReachabilityResult> reachabilityByClaim = new HashMap<>();
+    private final Map<Lemma, String> sourceBySuggestedLemma = new LinkedHashMap<>();
+
+    /// A broken proof obligation, with the solver's query and its confirmed solution.
+    record FailedObligation(
+            ClaimObligation obligation,
+            SolverQuery query,
+            FactStep solverStep,
+            Counterexample counterexample) {}
+
+    CounterexampleDiagnosis(
+            InductionProblem problem,
+            ReachabilitySearch reachability,
+            Supplier<StateSample> stateSampleSupplier) {
+        this.problem = problem;
+        this.reachability = reachability;
+        var instance = problem.space().instance();
+        javaText = new JavaSourceFormatter(instance.model().type(), _ -> true);
+        usedClaimNames = LemmaFinder.takenNames(instance.model());
+        lemmaFinder =
+                Suppliers.memoize(() -> {
+                    var stateSamples = new ArrayList<>(List.of(stateSampleSupplier.get()));
+                    new NearbyBounds(instance.claiming(List.of()))
+                            .trainingInstances().stream()
+                                    .limit(MAX_TRAINING_INSTANCES)
+                                    .forEach(trainingInstance ->
+                                            stateSamples.add(new StateSample(trainingInstance)));
+                    return new LemmaFinder(
+                            problem.space(),
+                            stateSamples,
+                            javaText,
+                            LemmaLanguage.SIMPLEST_FIRST.get(1));
+                });
+    }
+
+    void explainFailures(
+            List<FailedObligation> failures,
+            BiConsumer<ClaimObligation, ObligationOutcome> resultConsumer) {
+        var claimNames =
+                failures.stream()
+                        .map(failure -> failure.obligation.claimName())
+                        .filter(name -> !name.equals(InductionReport.TYPE_INVARIANT_NAME))
+                        .distinct()
+                        .toList();
+        if (!claimNames.isEmpty()) {
+            var combinedReachability = reachability.searchForViolation(claimNames);
+            if (claimNames.size() == 1
+                    || !(combinedReachability instanceof ReachabilityResult.Reachable)) {
+                claimNames.forEach(
+                        claimName -> reachabilityByClaim.put(claimName, combinedReachability));
+            }
+        }
+        var counterexamplesByFailure = new LinkedHashMap<FailedObligation, Counterexample>();
+        for (var failure : failures) {
+            var counterexample = classifyByReachability(failure);
+            counterexamplesByFailure.put(failure, counterexample);
+            resultConsumer.accept(failure.obligation, new ObligationOutcome.Broken(counterexample));
+        }
+        counterexamplesByFailure
+                .values()
+                .removeIf(counterexample ->
+                        counterexample.reachability() instanceof ReachabilityResult.Reachable);
+        HangGuard.runWithinBudget(
+                reachability.budget().subBudget(SUGGESTION_TIME_LIMIT),
+                () ->
+                        counterexamplesByFailure.forEach((failure, counterexample) ->
+                                resultConsumer.accept(
+                                        failure.obligation,
+                                        new ObligationOutcome.Broken(
+                                                counterexample.withSuggestedLemma(
+                                                        suggestLemmaSource(failure))))));
+    }
+
+    private Counterexample classifyByReachability(FailedObligation failure) {
+        var claimName = failure.obligation.claimName();
+        var reachResult = reachabilityByClaim.computeIfAbsent(claimName, this::searchForViolation);
+        if (reachResult instanceof ReachabilityResult.Reachable(var trace)) {
+            var lastStep =
+                    trace.transitions().isEmpty()
+                            ? Optional.<Step>empty()
+                            : Optional.of(trace.transitions().getLast().step());
+            if (failure.obligation.actionName().isEmpty()
+                    || failure.obligation
+                            .actionName()
+                            .equals(lastStep.map(TransitionSet::actionNameOf))) {
+                return fromReachableTrace(failure, trace).withReachability(reachResult);
+            }
+            reachResult =
+                    new ReachabilityResult.Unknown(
+                            "another step or an initial state violates " + claimName + " first");
+        }
+        return failure.counterexample
+                .withRelevantParts(
+                        RelevanceAnalysis.findRelevantParts(
+                                problem, failure.query, failure.solverStep))
+                .withReachability(reachResult);
+    }
+
+    private ReachabilityResult searchForViolation(String claimName) {
+        if (!claimName.equals(InductionReport.TYPE_INVARIANT_NAME)) {
+            return reachability.searchForViolation(List.of(claimName));
+        }
+        return reachability.searchForFact(fact ->
+                switch (fact) {
+                    case SecondCopy _, Environment _ -> false;
+                    case At<?> host -> !problem.space().isInDeclaredDomain(host.state());
+                    default -> !problem.space().isInDeclaredDomain(fact);
+                });
+    }
+
+    /// Builds a counterexample from the last step of a trace that starts in an initial state.
+    /// It is reported instead of the solver's counterexample, which may be unreachable.
+    private Counterexample fromReachableTrace(FailedObligation failure, Trace trace) {
+        boolean endsInStep = failure.query.allowedActions().isPresent() && trace.length() > 1;
+        var lastStepTrace =
+                endsInStep
+                        ? new Trace(
+                                trace.states().get(trace.length() - 2),
+                                List.of(trace.transitions().getLast()))
+                        : new Trace(trace.last(), List.of());
+        var replayer = new CounterexampleReplayer(problem.space());
+        var solverStep =
+                new GlobalStateConverter(problem.space())
+                        .toFacts(lastStepTrace.initial())
+                        .flatMap(facts -> problem.solver().evaluateInState(failure.query, facts));
+        var relevantParts =
+                solverStep
+                        .map(it -> problem.solver().simplifySolution(failure.query, it))
+                        .map(it -> RelevanceAnalysis.findRelevantParts(problem, failure.query, it))
+                        .orElse(List.of());
+        return replayer.counterexampleIfViolated(lastStepTrace, failure.obligation.claimName())
+                .or(() ->
+                        solverStep.flatMap(
+                                it -> replayer.confirm(it, failure.obligation.claimName())))
+                .orElseGet(
+                        () -> Counterexample.of(lastStepTrace, Optional.empty(), Optional.empty()))
+                .withRelevantParts(relevantParts);
+    }
+
+    private String suggestLemmaSource(FailedObligation failure) {
+        var solverStep = failure.solverStep;
+        var stateSpace = problem.space();
+        for (var suggestedLemma : sourceBySuggestedLemma.entrySet()) {
+            if (suggestedLemma
+                    .getKey()
+                    .violationFormula(stateSpace)
+                    .holds(solverStep.stateBefore())) {
+                return suggestedLemma.getValue();
+            }
+        }
+        return findExcludingLemma(solverStep)
+                .map(firstLemma -> lemmaExcludingAll(failure, firstLemma).orElse(firstLemma))
+                .map(lemma -> sourceBySuggestedLemma.computeIfAbsent(lemma, this::lemmaSource))
+                .orElse("");
+    }
+
+    private Optional<Lemma> findExcludingLemma(FactStep step) {
+        return lemmaFinder
+                .get()
+                .findLemmaExcluding(
+                        problem.space(), step.stateBefore(), problem.solver().essentialFacts(step))
+                .filter(lemma -> lemma.singleCopyMessageType().isEmpty());
+    }
+
+    /// Looks for a lemma that excludes all counterexamples to an obligation. The shortest lemma for
+    /// one of them may be about a field that does not matter.
+    private Optional<Lemma> lemmaExcludingAll(FailedObligation failure, Lemma firstLemma) {
+        var solver = problem.solver();
+        var candidateLemma = Optional.of(firstLemma);
+        var remainingQuery = failure.query;
+        for (int i = 0; i < MAX_LEMMA_CANDIDATES && candidateLemma.isPresent(); i++) {
+            var violation = candidateLemma.get().violationFormula(problem.space());
+            if (solver.solve(failure.query.plusExclusion(violation))
+                    instanceof SolverResult.Unsatisfiable) {
+                return candidateLemma;
+            }
+            remainingQuery = remainingQuery.plusExclusion(violation);
+            candidateLemma =
+                    solver.solve(remainingQuery)
+                                    instanceof SolverResult.Satisfiable(var otherSolution)
+                            ? findExcludingLemma(
+                                    solver.simplifySolution(remainingQuery, otherSolution))
+                            : Optional.empty();
+        }
+        return Optional.empty();
+    }
+
+    private String lemmaSource(Lemma lemma) {
+        var lemmaText = new LemmaPrinter(lemma);
+        return lemmaText.recordSource(lemmaText.reserveUniqueName(usedClaimNames), javaText);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.ironwright.invariants.induction.inference;
+
+import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
+import dev.ironwright.invariants.induction.sample.StateSample;
+import dev.ironwright.invariants.induction.solver.SolverResult;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Presents an inductive set of lemmas: their names, source, dependencies and counterexamples.
+final class InductiveProof {
+    private final List<Prover> provers;
+    private final Set<Lemma> lemmas;
+    private final JavaSourceFormatter javaText;
+    private final Map<ProofGoal, String> namesByGoal = new LinkedHashMap<>();
+    private final Map<ProofGoal, Set<ProofGoal>> dependenciesByGoal = new LinkedHashMap<>();
+    private final Map<Lemma, InferenceOutcome.InductionCounterexample> counterexamplesByLemma =
+            new HashMap<>();
+
+    /// @param usedNames the names that the model uses
+    InductiveProof(
+            List<Prover> provers,
+            Set<Lemma> lemmas,
+            JavaSourceFormatter javaText,
+            Set<String> usedNames) {
+        this.provers = List.copyOf(provers);
+        this.lemmas = lemmas;
+        this.javaText = javaText;
+        var takenNames = new HashSet<>(usedNames);
+        for (var goal : provers.getFirst().rootGoals()) {
+            namesByGoal.put(goal, goal instanceof ProofGoal.Property(var name) ? name : "(types)");
+        }
+        for (var lemma : lemmas) {
+            namesByGoal.put(
+                    new ProofGoal.HelperLemma(lemma),
+                    new LemmaPrinter(lemma).reserveUniqueName(takenNames));
+        }
+    }
+
+    List<Prover> provers() {
+        return provers;
+    }
+
+    /// Checks every goal again under all lemmas, without relying on cached proofs.
+    void verifyAllGoals() {
+        for (var prover : provers) {
+            for (var goal : namesByGoal.keySet()) {
+                if (prover.problem().solver().solve(prover.inductionQuery(goal, lemmas))
+                        instanceof SolverResult.Satisfiable) {
+                    throw new IllegalStateException(
+                            "the inferred lemmas do not preserve " + namesByGoal.get(goal));
+                }
+            }
+        }
+    }
+
+    /// Computes the dependencies, and a counterexample that each lemma excludes.
+    void computeDependencies() {
+        // If the time runs out, the dependencies that the existing proofs used must suffice.
+        namesByGoal.keySet().forEach(goal -> dependenciesByGoal.put(goal, goalsUsedBy(goal)));
+        for (var goal : namesByGoal.keySet()) {
+            var dependencies = new LinkedHashSet<ProofGoal>();
+            for (var prover : provers) {
+                var otherGoals =
+                        namesByGoal.keySet().stream()
+                                .filter(it ->
+                                        !it.equals(goal)
+                                                && !(it instanceof ProofGoal.TypeCorrectness))
+                                .toList();
+                var violation = prover.violationFormula(goal);
+                var removableAssumptions =
+                        otherGoals.stream()
+                                .filter(it -> !dependencies.contains(it))
+                                .map(prover::violationFormula)
+                                .filter(it -> !it.equals(violation))
+                                .distinct()
+                                .toList();
+                var unsatCore =
+                        new HashSet<>(
+                                prover.problem()
+                                        .solver()
+                                        .minimizeUnsatCore(
+                                                prover.inductionQuery(goal, lemmas),
+                                                removableAssumptions));
+                otherGoals.stream()
+                        .filter(it -> unsatCore.remove(prover.violationFormula(it)))
+                        .forEach(dependencies::add);
+            }
+            dependenciesByGoal.put(goal, dependencies);
+        }
+        lemmas.forEach(lemma ->
+                counterexampleWithout(lemma)
+                        .ifPresent(counterexample ->
+                                counterexamplesByLemma.put(lemma, counterexample)));
+    }
+
+    private Set<ProofGoal> goalsUsedBy(ProofGoal goal) {
+        var usedGoals = new LinkedHashSet<>(provers.getFirst().rootGoals());
+        provers.forEach(it ->
+                it.cachedProof(goal, lemmas)
+                        .orElse(lemmas)
+                        .forEach(lemma -> usedGoals.add(new ProofGoal.HelperLemma(lemma))));
+        usedGoals.removeIf(it -> it.equals(goal) || it instanceof ProofGoal.TypeCorrectness);
+        return usedGoals;
+    }
+
+    private Optional<InferenceOutcome.InductionCounterexample> counterexampleWithout(Lemma lemma) {
+        var otherLemmas = new LinkedHashSet<>(lemmas);
+        otherLemmas.remove(lemma);
+        for (var prover : provers) {
+            for (var goalDependencies : dependenciesByGoal.entrySet()) {
+                if (goalDependencies.getValue().contains(new ProofGoal.HelperLemma(lemma))) {
+                    var step = prover.findCounterexample(goalDependencies.getKey(), otherLemmas);
+                    if (step.isPresent()) {
+                        return Optional.of(
+                                prover.toCounterexample(
+                                        goalName(goalDependencies.getKey()),
+                                        Optional.empty(),
+                                        step.get()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String goalName(ProofGoal goal) {
+        return Objects.requireNonNull(namesByGoal.get(goal));
+    }
+
+    /// Returns the names of the lemmas that are false in a state of a sample.
+    List<String> lemmasViolatedIn(StateSample sample) {
+        return lemmas.stream()
+                .filter(lemma ->
+                        sample.findSatisfyingState(lemma.violationFormula(sample)).isPresent()
+                                || lemma.hasEvaluationError())
+                .map(lemma -> goalName(new ProofGoal.HelperLemma(lemma)))
+                .toList();
+    }
+
+    InferenceOutcome.Inductive toOutcome(InferenceOutcome.Evidence evidence) {
+        var inferredLemmas = new ArrayList<InferenceOutcome.InferredLemma>();
+        var singleCopyMessages = new ArrayList<String>();
+        for (var lemma : lemmas) {
+            if (lemma.singleCopyMessageType().isPresent()) {
+                singleCopyMessages.add(lemma.singleCopyMessageType().get().getSimpleName());
+                continue;
+            }
+            var text = new LemmaPrinter(lemma);
+            var name = goalName(new ProofGoal.HelperLemma(lemma));
+            inferredLemmas.add(
+                    new InferenceOutcome.InferredLemma(
+                            name,
+                            text.englishSentence(),
+                            text.recordSource(name, javaText),
+                            Optional.ofNullable(counterexamplesByLemma.get(lemma))));
+        }
+        var dependencies = new LinkedHashMap<String, List<String>>();
+        dependenciesByGoal.forEach((goal, requiredGoals) ->
+                dependencies.put(
+                        goalName(goal), requiredGoals.stream().map(this::goalName).toList()));
+        return new InferenceOutcome.Inductive(
+                inferredLemmas,
+                dependencies,
+                singleCopyMessages,
+                provers.getFirst().problem().space().derivedDomains(),
+                evidence);
+    }
+}

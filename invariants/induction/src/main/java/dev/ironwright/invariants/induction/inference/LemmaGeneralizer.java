@@ -1,0 +1,144 @@
+package dev.ironwright.invariants.induction.inference;
+
+import com.google.common.collect.Comparators;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.sample.StateSample;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
+import dev.ironwright.protocols.model.Instance;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Extends lemmas that are inductive for one instance to the larger ones that are cheap to check.
+///
+/// A small instance often has an invariant in a simpler language than the protocol needs in
+/// general. If a larger instance has none in that language, the next language is tried.
+final class LemmaGeneralizer {
+    private static final int MAX_PROVERS = 12;
+    private static final int TIME_LIMIT_DIVISOR = 40;
+    private static final int RICHER_LANGUAGE_TIME_FACTOR = 3;
+    private static final int MAX_DOMAIN_VALUES = 5_000;
+    private static final int MAX_ASSIGNMENTS = 10_000_000;
+
+    private final List<StateSample> samples;
+    private final InferenceRequest request;
+    private final Map<StateSample, Optional<Prover>> proversBySample = new HashMap<>();
+    private InductiveLemmas bestResult;
+
+    /// Lemmas that are inductive for several instances.
+    ///
+    /// @param search the search that found them
+    /// @param refutedInstance a further instance for which that search failed
+    record InductiveLemmas(
+            InvariantStrengthening search,
+            List<Prover> provers,
+            Set<Lemma> lemmas,
+            Optional<Instance> refutedInstance) {}
+
+    /// @param samples the states of the larger instances
+    /// @param initialResult the result for the requested instance
+    LemmaGeneralizer(
+            List<StateSample> samples, InferenceRequest request, InductiveLemmas initialResult) {
+        this.samples = samples;
+        this.request = request;
+        bestResult = initialResult;
+    }
+
+    /// Returns the lemmas that cover the most instances.
+    ///
+    /// @param richerSearches the searches in the remaining languages
+    InductiveLemmas extendToLargerInstances(
+            List<Supplier<InvariantStrengthening>> richerSearches, TimeBudget budget) {
+        var timeLimit =
+                Comparators.max(
+                        request.limits().totalTimeLimit().dividedBy(TIME_LIMIT_DIVISOR),
+                        budget.elapsed());
+        runWithTimeLimit(
+                timeLimit,
+                budget,
+                () -> extendToLargerInstances(bestResult.search(), bestResult.provers()));
+        runWithTimeLimit(
+                timeLimit.multipliedBy(RICHER_LANGUAGE_TIME_FACTOR),
+                budget,
+                () -> {
+                    for (var search : richerSearches) {
+                        if (bestResult.refutedInstance().isPresent()) {
+                            bestResult.provers().forEach(Prover::forgetProofs);
+                            extendToLargerInstances(search.get(), bestResult.provers());
+                        }
+                    }
+                });
+        return bestResult;
+    }
+
+    private static void runWithTimeLimit(Duration timeLimit, TimeBudget budget, Runnable task) {
+        HangGuard.runWithinBudget(
+                budget.subBudget(Comparators.min(timeLimit, budget.remaining().dividedBy(3))),
+                task);
+    }
+
+    private void extendToLargerInstances(
+            InvariantStrengthening search, List<Prover> initialProvers) {
+        var provers = new ArrayList<>(initialProvers);
+        for (var sample : samples) {
+            var prover =
+                    provers.size() < MAX_PROVERS
+                            ? proversBySample.computeIfAbsent(sample, this::createProver)
+                            : Optional.<Prover>empty();
+            if (prover.isEmpty() || provers.contains(prover.get())) {
+                continue;
+            }
+            provers.add(prover.get());
+            var closure = search.run(provers);
+            if (closure.unprovedGoal().isPresent()) {
+                // Domains that do not close, or too many lemmas, say nothing about the instance.
+                if (closure.unprovedGoal().get().goal() instanceof ProofGoal.Property
+                        && !search.gaveUp()) {
+                    bestResult =
+                            new InductiveLemmas(
+                                    bestResult.search(),
+                                    bestResult.provers(),
+                                    bestResult.lemmas(),
+                                    Optional.of(sample.instance()));
+                }
+                return;
+            }
+            bestResult =
+                    new InductiveLemmas(
+                            search, List.copyOf(provers), closure.neededLemmas(), Optional.empty());
+        }
+    }
+
+    private Optional<Prover> createProver(StateSample sample) {
+        var requestedLimits = request.limits();
+        var limits =
+                new InductionLimits(
+                        MAX_DOMAIN_VALUES,
+                        MAX_ASSIGNMENTS,
+                        requestedLimits.totalTimeLimit(),
+                        requestedLimits.timeLimitPerClaim());
+        var observedValues = new ObservedValues(() -> sample);
+        try {
+            var problem = new InductionProblem(sample.instance(), observedValues, limits);
+            return problem.space().derivedDomains().stream().anyMatch(FieldDomain::isRestricted)
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Prover(problem, observedValues, limits, request.propertyNames()));
+        } catch (InductionException _) {
+            return Optional.empty();
+        }
+    }
+}

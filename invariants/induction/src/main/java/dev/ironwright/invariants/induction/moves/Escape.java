@@ -1,8 +1,0 @@
-package dev.ironwright.invariants.induction.moves;
-
-import java.util.List;
-
-/// The reason why a step has no type-correct result.
-///
-/// @param values the packets and variable values outside the domains; empty if the step failed
-public record Escape(String description, List<Object> values) {}

@@ -1,0 +1,151 @@
+package dev.ironwright.invariants.induction.solver;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+
+import org.sat4j.core.VecInt;
+import org.sat4j.minisat.SolverFactory;
+import org.sat4j.minisat.core.ICDCL;
+import org.sat4j.minisat.orders.PositiveLiteralSelectionStrategy;
+import org.sat4j.specs.ContradictionException;
+import org.sat4j.specs.IConstr;
+import org.sat4j.specs.ISolverService;
+import org.sat4j.specs.SearchListenerAdapter;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// An incremental SAT problem. Literals are non-zero integers, as in the DIMACS format.
+final class SatProblem {
+    private static final int MAX_PAIRWISE_LITERALS = 8;
+
+    private final ICDCL<?> solver = SolverFactory.newMiniLearningHeapEZSimp();
+
+    private final int trueLiteral;
+
+    private long conflictsLeft;
+
+    SatProblem() {
+        // Choosing a value settles a variable of the model, whereas excluding one settles little.
+        solver.getOrder().setPhaseSelectionStrategy(new PositiveLiteralSelectionStrategy());
+
+        solver.setSearchListener(
+                new SearchListenerAdapter<ISolverService>() {
+                    private static final long serialVersionUID = 1;
+
+                    @Override
+                    public void conflictFound(IConstr conflict, int decisionLevel, int trailSize) {
+                        if (--conflictsLeft < 0 || HangGuard.isBudgetExhausted()) {
+                            solver.expireTimeout();
+                        }
+                    }
+                });
+        trueLiteral = newVariable();
+        addClause(trueLiteral);
+    }
+
+    int newVariable() {
+        return solver.nextFreeVarId(true);
+    }
+
+    int variableCount() {
+        return solver.realNumberOfVariables();
+    }
+
+    int constantLiteral(boolean value) {
+        return value ? trueLiteral : -trueLiteral;
+    }
+
+    void addClause(int... literals) {
+        try {
+            solver.addClause(new VecInt(literals.clone()));
+        } catch (ContradictionException e) {
+            throw new IllegalStateException("the transition relation is unsatisfiable", e);
+        }
+    }
+
+    /// Requires one of the conclusions if the premise holds.
+    void addImplication(int premise, IntStream conclusions) {
+        addClause(IntStream.concat(IntStream.of(-premise), conclusions).toArray());
+    }
+
+    void requireExactlyOne(int... literals) {
+        requireAtMostOne(literals);
+        addClause(literals);
+    }
+
+    /// Adds clauses that allow at most one literal to be true, using the product encoding for
+    /// long lists. Unlike the solver's built-in cardinality constraints, this needs only
+    /// binary clauses.
+    private void requireAtMostOne(int[] literals) {
+        if (literals.length <= MAX_PAIRWISE_LITERALS) {
+            for (int i = 0; i < literals.length; i++) {
+                for (int j = 0; j < i; j++) {
+                    addClause(-literals[i], -literals[j]);
+                }
+            }
+            return;
+        }
+        int gridWidth = (int) Math.ceil(Math.sqrt(literals.length));
+        int[] columnVariables = IntStream.generate(this::newVariable).limit(gridWidth).toArray();
+        int[] rowVariables =
+                IntStream.generate(this::newVariable)
+                        .limit(Math.ceilDiv(literals.length, gridWidth))
+                        .toArray();
+        for (int i = 0; i < literals.length; i++) {
+            addClause(-literals[i], rowVariables[i / gridWidth]);
+            addClause(-literals[i], columnVariables[i % gridWidth]);
+        }
+        requireAtMostOne(rowVariables);
+        requireAtMostOne(columnVariables);
+    }
+
+    /// Returns a literal that is equivalent to a disjunction.
+    int orLiteral(int... literals) {
+        int[] nonFalseLiterals =
+                Arrays.stream(literals).filter(it -> it != -trueLiteral).distinct().toArray();
+        if (nonFalseLiterals.length < 2) {
+            return nonFalseLiterals.length == 0 ? -trueLiteral : nonFalseLiterals[0];
+        }
+        int gateLiteral = newVariable();
+        addImplication(gateLiteral, Arrays.stream(nonFalseLiterals));
+        for (int literal : nonFalseLiterals) {
+            addClause(-literal, gateLiteral);
+        }
+        return gateLiteral;
+    }
+
+    /// Returns a literal that is equivalent to a conjunction.
+    int andLiteral(int... literals) {
+        return -orLiteral(Arrays.stream(literals).map(literal -> -literal).toArray());
+    }
+
+    /// Returns whether the clauses are satisfiable, or nothing if that takes too many conflicts.
+    Optional<Boolean> solve(int[] assumptions, long maxConflicts) {
+        HangGuard.checkDeadline();
+        conflictsLeft = maxConflicts;
+        try {
+            return Optional.of(solver.isSatisfiable(new VecInt(assumptions.clone())));
+        } catch (org.sat4j.specs.TimeoutException _) {
+            HangGuard.checkDeadline();
+            return Optional.empty();
+        }
+    }
+
+    /// Returns the value of a variable in the last solution.
+    boolean solutionValue(int variable) {
+        return solver.model(variable);
+    }
+
+    /// Returns the variables of the assumptions that made the last call unsatisfiable.
+    Set<Integer> unsatCoreVariables() {
+        var unsatCore = solver.unsatExplanation();
+        return unsatCore == null
+                ? Set.of()
+                : IntStream.range(0, unsatCore.size())
+                        .mapToObj(i -> Math.abs(unsatCore.get(i)))
+                        .collect(Collectors.toSet());
+    }
+}

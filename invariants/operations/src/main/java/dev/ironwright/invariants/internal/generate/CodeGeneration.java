@@ -1,0 +1,122 @@
+package dev.ironwright.invariants.internal.generate;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.protocols.generator.Conformance;
+import dev.ironwright.protocols.generator.Evidence;
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.internal.ServerParameters;
+import dev.ironwright.protocols.loader.Loaded;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Checks a model, compares its implementation with it, and writes the project if they agree.
+///
+/// @param modelArgument the model as named on the command line
+/// @param explicitBounds the bounds that the user set, including any set to their defaults
+/// @param serverWalkCount the number of random walks with all of the servers' parameters
+public record CodeGeneration(
+        String modelArgument,
+        Loaded loadedModel,
+        ModelCheck modelCheck,
+        Set<String> explicitBounds,
+        Optional<Integer> serverWalkCount,
+        OutputOptions outputOptions) {
+
+    private static final int WALKS_PER_CONFIGURATION = 2;
+
+    /// Edited code is more likely to differ from the model, so it gets more walks.
+    private static final int WALKS_IF_CODE_EDITED = 20;
+
+    /// Where and how the project is written.
+    ///
+    /// @param keepsEditedFiles whether edited files are compared and kept
+    /// @param overwritesFiles whether existing files are replaced
+    /// @param commandLine the equivalent command line, for the project's README
+    public record OutputOptions(
+            Path folder, boolean keepsEditedFiles, boolean overwritesFiles, String commandLine) {}
+
+    /// Runs the workflow.
+    ///
+    /// @param listener receives the progress of the model check, which ignores deadlocks
+    /// @param control cancels the workflow before anything is written
+    public GenerationResult run(Control control, Progress.Listener listener) {
+        var instance = modelCheck.instance();
+        var project =
+                ServerParameters.withDefaults(
+                        Generator.generate(loadedModel),
+                        ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
+        var editedFiles =
+                outputOptions.keepsEditedFiles
+                        ? HandWritten.in(outputOptions.folder, project.withRuntime())
+                        : HandWritten.NONE;
+        var projectWithEdits = editedFiles.in(project);
+        var report =
+                new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
+                        .run(control, listener)
+                        .report();
+        var document = new GenerationDocument(report, editedFiles);
+        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
+            return document.modelErrorResult(error, loadedModel.sources());
+        }
+        if (control.stopped()) {
+            return document.cancelledResult();
+        }
+        var serverSettings = ServerParameters.startValuesOf(projectWithEdits);
+        var stepCollector = new ConformanceStepCollector(report, serverSettings, control);
+        stepCollector.sampleConfigurations(
+                modelArgument,
+                editedFiles.isEmpty() ? WALKS_PER_CONFIGURATION : WALKS_IF_CODE_EDITED);
+        if (serverWalkCount.isPresent()
+                && stepCollector.walkWithServerSettings(serverWalkCount.get())
+                        instanceof Verdict.Failed(var error, var _)) {
+            return document.modelErrorResult(error, loadedModel.sources());
+        }
+        var conformanceResult =
+                Conformance.check(loadedModel, projectWithEdits, stepCollector.collectedSteps());
+        if (control.stopped()) {
+            return document.cancelledResult();
+        }
+        stepCollector.samplingNotes().forEach(document::addNote);
+        return switch (conformanceResult) {
+            case Conformance.Same(var comparisonCounts) -> {
+                var evidence =
+                        new Evidence(
+                                outputOptions.commandLine,
+                                ServerDefaults.checkedSettings(instance),
+                                report.verdict().label(),
+                                report.census().distinct(),
+                                comparisonCounts.cells());
+                var fullProject = project.checked(evidence).withRuntime();
+                writeProject(fullProject, editedFiles);
+                var settingDifferences =
+                        project.server().isPresent()
+                                ? ServerDefaults.describeDifferences(instance, serverSettings)
+                                : List.<String>of();
+                yield document.writtenResult(
+                        comparisonCounts,
+                        fullProject.files().size(),
+                        outputOptions.folder,
+                        settingDifferences);
+            }
+            case Conformance.Different mismatches -> document.mismatchResult(mismatches);
+            case Conformance.Uncompilable(var compileErrors) ->
+                    document.uncompilableResult(compileErrors);
+        };
+    }
+
+    private void writeProject(GeneratedProject project, HandWritten editedFiles) {
+        if (outputOptions.overwritesFiles) {
+            project.replaceIn(outputOptions.folder);
+        } else {
+            project.writeTo(outputOptions.folder, editedFiles);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.ironwright.invariants.internal.induct;
+
+import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The source file of a protocol's class, into which lemmas are inserted.
+public record LemmaInserter(Span protocolSpan) {
+
+    /// Returns nothing if the protocol's source is unavailable.
+    public static Optional<LemmaInserter> of(Loaded loadedModel) {
+        return loadedModel.sources().locate(loadedModel.model().type()).map(LemmaInserter::new);
+    }
+
+    /// Returns whether the file imports a type, so that its simple name suffices.
+    boolean importsType(Class<?> type) {
+        var importRegex =
+                "\\bimport\\s+%s\\.(\\*|%s)\\s*;"
+                        .formatted(Pattern.quote(type.getPackageName()), type.getSimpleName());
+        return Pattern.compile(importRegex).matcher(protocolSpan.file().text()).find();
+    }
+
+    /// Returns the file with records added at the end of the protocol's class.
+    public SourceFile sourceWithLemmas(List<InferenceOutcome.InferredLemma> lemmas) {
+        var text = protocolSpan.file().text();
+        var lineBreaks = Pattern.compile("\r\n|\r|\n").matcher(text).results().toList();
+        int lastLineStart =
+                protocolSpan.lastLine() == 1
+                        ? 0
+                        : lineBreaks.get(protocolSpan.lastLine() - 2).end();
+        int lastLineEnd =
+                protocolSpan.lastLine() > lineBreaks.size()
+                        ? text.length()
+                        : lineBreaks.get(protocolSpan.lastLine() - 1).start();
+        var lastLine =
+                text.substring(lastLineStart, lastLineEnd)
+                        .replaceFirst("}\\s*(//.*|/\\*[^}]*)$", "}");
+        int closingBraceIndex = lastLine.lastIndexOf('}');
+        boolean braceOnOwnLine = lastLine.substring(0, closingBraceIndex).isBlank();
+        var recordsSource = new StringBuilder(braceOnOwnLine ? "" : "\n");
+        lemmas.forEach(lemma ->
+                recordsSource
+                        .append('\n')
+                        .append(
+                                lemma.javaSource()
+                                        .indent(4 + (braceOnOwnLine ? closingBraceIndex : 0))));
+        var lineSeparator = lineBreaks.isEmpty() ? "\n" : lineBreaks.getFirst().group();
+        int insertionPoint = braceOnOwnLine ? lastLineStart : lastLineStart + closingBraceIndex;
+        return new SourceFile(
+                protocolSpan.file().name(),
+                text.substring(0, insertionPoint)
+                        + recordsSource.toString().replace("\n", lineSeparator)
+                        + text.substring(insertionPoint));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.ironwright.invariants.report;
+
+import dev.ironwright.explorer.Coverage.ActionCoverage;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/// Warnings about a check: vacuous actions and claims, repeated settings and hidden packets.
+public final class CheckWarnings {
+
+    private CheckWarnings() {}
+
+    /// A reason to doubt that the check covered what the author intended.
+    ///
+    /// @param subjectName the action or claim
+    /// @param text a sentence without its full stop
+    public record Warning(Kind kind, String subjectName, String text) {}
+
+    /// The cause of a warning.
+    public enum Kind {
+        NEVER_ENABLED,
+        NEVER_ASKED,
+        PREMISE_NEVER_TRUE,
+        NOT_REACHED,
+        EQUAL_PACKETS,
+        REPEATED_SETTING
+    }
+
+    /// Returns all warnings about a check.
+    public static List<Warning> of(Report report) {
+        var warnings = new ArrayList<>(vacuityWarnings(report));
+        warnings.addAll(setupAndPacketWarnings(report));
+        return warnings;
+    }
+
+    /// Returns the warnings about repeated settings, and about claims that saw equal packets
+    /// as one. They are reported for every verdict, because they may explain a violation.
+    private static List<Warning> setupAndPacketWarnings(Report report) {
+        var warnings = new ArrayList<Warning>();
+        for (var text : report.instance().repeatedSettings()) {
+            warnings.add(new Warning(Kind.REPEATED_SETTING, "setup", text));
+        }
+        for (var claimCoverage : report.coverage().claims()) {
+            if (claimCoverage.hiddenCopies()) {
+                var text =
+                        claimCoverage.claim()
+                                + " saw equal packets as one, because Packets<…> lists each once."
+                                + " Use PacketCopies<…> to count every copy";
+                warnings.add(new Warning(Kind.EQUAL_PACKETS, claimCoverage.claim(), text));
+            }
+        }
+        return warnings;
+    }
+
+    /// Returns the warnings about vacuous actions, claims and goals. Returns none if a
+    /// violation or the user ended the search early, because coverage is then meaningless.
+    private static List<Warning> vacuityWarnings(Report report) {
+        return switch (report.verdict()) {
+            case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ ->
+                    coverageWarnings(report, List.of());
+            case Verdict.Unreached(var missedGoals) -> coverageWarnings(report, missedGoals);
+            case Verdict.HoldsWithin(var limit, var _, var unreachedGoals) ->
+                    limit == Verdict.Limit.CANCELLED
+                                    || limit == Verdict.Limit.TIME && report.census().cells() == 0
+                            ? List.of()
+                            : coverageWarnings(report, unreachedGoals);
+            case Verdict.Violated _, Verdict.Deadlock _, Verdict.Failed _ -> List.of();
+        };
+    }
+
+    private static List<Warning> coverageWarnings(Report report, List<String> unreachedGoals) {
+        var warnings = new ArrayList<Warning>();
+        addActionWarnings(report, warnings);
+        addClaimWarnings(report, warnings);
+        for (var goalName : unreachedGoals) {
+            var text = goalName + " was not reached in any explored state";
+            warnings.add(new Warning(Kind.NOT_REACHED, goalName, text));
+        }
+        return warnings;
+    }
+
+    private static void addActionWarnings(Report report, List<Warning> warnings) {
+        for (var actionCoverage : report.coverage().actions()) {
+            if (actionCoverage.enabled() == 0) {
+                var text =
+                        actionCoverage.action()
+                                + " was never enabled"
+                                + commonestSkipReason(actionCoverage);
+                warnings.add(new Warning(Kind.NEVER_ENABLED, actionCoverage.action(), text));
+            }
+        }
+    }
+
+    private static void addClaimWarnings(Report report, List<Warning> warnings) {
+        var model = report.instance().model();
+        for (var claimCoverage : report.coverage().claims()) {
+            var claimKind = model.claim(claimCoverage.claim()).map(ClaimKind::of);
+            if (claimCoverage.tuples() == 0
+                    && claimKind.filter(ClaimKind::isVacuousIfUnevaluated).isPresent()) {
+                var text =
+                        claimCoverage.claim()
+                                + " was never evaluated: no explored state has values"
+                                + " for its parameters";
+                warnings.add(new Warning(Kind.NEVER_ASKED, claimCoverage.claim(), text));
+            }
+            claimCoverage
+                    .premises()
+                    .forEach((premiseName, timesTrue) -> {
+                        if (timesTrue == 0) {
+                            warnings.add(vacuousPremiseWarning(claimCoverage.claim(), premiseName));
+                        }
+                    });
+        }
+    }
+
+    private static Warning vacuousPremiseWarning(String claimName, String premiseName) {
+        var text =
+                "%s is vacuous in \"%s\": its premise was never true"
+                        .formatted(claimName, premiseName);
+        return new Warning(Kind.PREMISE_NEVER_TRUE, claimName, text);
+    }
+
+    private static String commonestSkipReason(ActionCoverage actionCoverage) {
+        return actionCoverage.skipped().entrySet().stream()
+                .min(
+                        Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                                .thenComparing(Map.Entry.comparingByKey()))
+                .map(reason -> ", most often because: " + reason.getKey())
+                .orElse("");
+    }
+}

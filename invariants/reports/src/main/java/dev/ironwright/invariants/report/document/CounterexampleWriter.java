@@ -1,0 +1,147 @@
+package dev.ironwright.invariants.report.document;
+
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+
+import dev.ironwright.explorer.Lasso;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.search.SuccessorGenerator;
+import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.report.DisabledActionSummary;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.OptionalInt;
+
+/// Adds counterexamples to a report: the trace, followed by an explanation of the failure.
+public record CounterexampleWriter(Instance instance, Sources sources, DocumentBuilder out) {
+
+    /// Returns the counterexample of a check from the initial states, which may be empty.
+    public static ReportDocument toDocument(Report report, Sources sources) {
+        var out = new DocumentBuilder();
+        new CounterexampleWriter(report.instance(), sources, out).addCounterexample(report, false);
+        return out.build();
+    }
+
+    /// Adds the counterexample of a check.
+    ///
+    /// @param startsFromTrace whether the search started at the end of a given trace
+    public void addCounterexample(Report report, boolean startsFromTrace) {
+        var shortestTitle =
+                startsFromTrace
+                        ? "Given trace and shortest continuation"
+                        : "Shortest counterexample";
+        addCounterexample(
+                report.verdict(),
+                report.findsShortest()
+                        ? shortestTitle
+                        : "Counterexample, possibly not the shortest",
+                report.remarks().shrunkFrom());
+    }
+
+    /// Adds the counterexample of a verdict, if it has one.
+    ///
+    /// @param stepsBeforeShrinking the number of steps before the trace was minimized
+    public void addCounterexample(Verdict verdict, String title, OptionalInt stepsBeforeShrinking) {
+        if (verdict instanceof Verdict.NotLive(var claimName, var _, var lasso)) {
+            addLasso(claimName, lasso);
+        } else {
+            TitledTrace.of(instance, verdict)
+                    .ifPresent(it ->
+                            out.add(
+                                    new DocumentBlock.FullTrace(
+                                            traceCaption(title, it.trace(), stepsBeforeShrinking),
+                                            instance,
+                                            it)));
+        }
+        switch (verdict) {
+            case Verdict.Deadlock(var trace) -> {
+                out.addHeading("Why each action is disabled in the last state");
+                DisabledActionSummary.describeAsLines(
+                                instance,
+                                new SuccessorGenerator(instance).disabledActions(trace.last()))
+                        .forEach(out::addText);
+            }
+            case Verdict.Failed(var error, var _) ->
+                    out.add(new DocumentBlock.ModelError(error, sources));
+            case Verdict.Violated violation ->
+                    new ViolationDetails(instance, out).addBriefDetails(violation);
+            case Verdict.Holds _,
+                    Verdict.HoldsWithin _,
+                    Verdict.NotLive _,
+                    Verdict.BrokenLink _,
+                    Verdict.Unreached _ -> {}
+        }
+        out.addGap();
+    }
+
+    private static String traceCaption(
+            String title, Trace trace, OptionalInt stepsBeforeShrinking) {
+        var shrinkNote =
+                stepsBeforeShrinking.isEmpty()
+                        ? ""
+                        : ", shrunk from %s to %s"
+                                .formatted(
+                                        formatCount(stepsBeforeShrinking.getAsInt(), "step"),
+                                        TextFormat.formatStepCount(trace));
+        return "%s (%s%s)".formatted(title, formatCount(trace.length(), "state"), shrinkNote);
+    }
+
+    /// Adds a liveness counterexample, and how it satisfies each fairness condition.
+    public void addLasso(String claimName, Lasso lasso) {
+        var trace = TitledTrace.of(claimName, lasso);
+        out.add(
+                new DocumentBlock.FullTrace(
+                        "Counterexample that " + trace.detail(), instance, trace));
+        if (lasso.duties().isEmpty()) {
+            out.addText(
+                    "This behaviour is allowed, because no fairness condition"
+                            + " applies to the enabled actions.");
+            return;
+        }
+        out.addHeading("The counterexample is fair");
+        for (var fairnessEvidence : lasso.duties()) {
+            int stateNumber = TraceTree.displayNumber(fairnessEvidence.state());
+            var explanation =
+                    switch (fairnessEvidence.how()) {
+                        case TAKEN -> "taken in step " + stateNumber;
+                        case DISABLED -> "not enabled in state " + stateNumber;
+                        case NEVER_ENABLED -> "never enabled in the loop";
+                        case CHANGES_NOTHING ->
+                                "enabled in state " + stateNumber + ", but changes nothing there";
+                    };
+            out.addText(Severity.GOOD, 1, fairnessEvidence.condition() + ": " + explanation);
+        }
+    }
+
+    /// Adds the steps that come closest to an unreachable goal, and the actions blocked there.
+    public void addGoalObstacle(GoalObstacle obstacle) {
+        var trace = obstacle.trace();
+        var caption =
+                trace.length() == 1
+                        ? "No step from an initial state leads towards " + obstacle.goalName()
+                        : "Closest to %s, after %s:"
+                                .formatted(obstacle.goalName(), TextFormat.formatStepCount(trace));
+        out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.of(instance, obstacle)));
+        for (int stepIndex : obstacle.progressStepIndices()) {
+            var event = TraceEvent.of(trace.transitions().get(stepIndex).step(), instance);
+            out.addDetail(
+                    TraceTree.displayNumber(stepIndex + 1) + "  " + event.describeWithPackets());
+        }
+        if (obstacle.blockedActions().isEmpty()) {
+            out.addText(
+                    "No action is blocked there: %s is false in every state."
+                            .formatted(obstacle.goalName()));
+        } else {
+            out.addHeading("Actions towards the goal that are disabled there");
+            DisabledActionSummary.describeAsLines(instance, obstacle.blockedActions())
+                    .forEach(out::addText);
+        }
+        out.addGap();
+    }
+}

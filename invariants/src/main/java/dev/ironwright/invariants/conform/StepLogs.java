@@ -1,0 +1,269 @@
+package dev.ironwright.invariants.conform;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.Parameter;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// The step logs of all hosts of one run, opened for conformance checking.
+public final class StepLogs implements Closeable {
+
+    private final List<StepLogFile> logFiles = new ArrayList<>();
+    private final JsonObject commonHeader;
+
+    /// Opens the logs of hosts that have stopped.
+    ///
+    /// @param fileSuffix the suffix of the log files' names
+    /// @throws UnreadableLogException if there are no logs, or they come from different
+    ///   systems
+    public StepLogs(Path folder, String fileSuffix) throws IOException {
+        this(listLogFiles(folder, fileSuffix), false);
+        if (logFiles.isEmpty()) {
+            throw new UnreadableLogException(
+                    "no step logs found in %s; specify a directory that contains *%s files"
+                            .formatted(folder, fileSuffix));
+        }
+    }
+
+    /// Opens the logs of running hosts. Returns empty until the given number of hosts have
+    /// logged their initial states.
+    ///
+    /// @throws UnreadableLogException if the logs come from different systems
+    public static Optional<StepLogs> openWhileRunning(
+            Path folder, String fileSuffix, int expectedHostCount) throws IOException {
+        var paths = Files.isDirectory(folder) ? listLogFiles(folder, fileSuffix) : List.<Path>of();
+        if (paths.size() < expectedHostCount) {
+            return Optional.empty();
+        }
+        var logs = new StepLogs(paths, true);
+        if (logs.logFiles.size() == expectedHostCount) {
+            return Optional.of(logs);
+        }
+        logs.close();
+        return Optional.empty();
+    }
+
+    private static List<Path> listLogFiles(Path folder, String fileSuffix) throws IOException {
+        try (var folderEntries = Files.list(folder)) {
+            return folderEntries.filter(it -> it.toString().endsWith(fileSuffix)).sorted().toList();
+        }
+    }
+
+    private StepLogs(List<Path> paths, boolean hostsAreRunning) throws IOException {
+        try {
+            for (var path : paths) {
+                logFiles.add(new StepLogFile(path, hostsAreRunning));
+            }
+            logFiles.removeIf(file -> file.currentLine() == null);
+            commonHeader = readCommonHeader();
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /// Returns the first line of the first log, after checking that all logs name the same
+    /// protocol and bounds. Returns an empty object if there are no logs.
+    private JsonObject readCommonHeader() {
+        var headers =
+                logFiles.stream().map(file -> Objects.requireNonNull(file.currentLine())).toList();
+        for (int i = 0; i < headers.size(); i++) {
+            for (var headerKey : List.of("protocol", "bounds")) {
+                var expectedValue = headers.getFirst().get(headerKey);
+                if (expectedValue == null || !expectedValue.equals(headers.get(i).get(headerKey))) {
+                    throw new UnreadableLogException(
+                            ("%s: this log and %s are from different systems (\"%s\""
+                                            + " is %s here). Use the logs of a single run.")
+                                    .formatted(
+                                            logFiles.get(i).currentLocation(),
+                                            logFiles.getFirst().currentLocation(),
+                                            headerKey,
+                                            headers.get(i).get(headerKey)));
+                }
+            }
+        }
+        return headers.isEmpty() ? new JsonObject() : headers.getFirst();
+    }
+
+    /// The name of the protocol that the hosts run.
+    public String protocolName() {
+        return commonHeader.get("protocol").getAsString();
+    }
+
+    /// Returns the number of hosts that have written a log.
+    public int hostCount() {
+        return logFiles.size();
+    }
+
+    /// Returns the logged bounds in command-line syntax.
+    public Map<String, String> boundSettings() {
+        var boundSettings = new LinkedHashMap<String, String>();
+        commonHeader.getAsJsonObject("bounds").entrySet().stream()
+                .filter(bound -> !bound.getKey().equals("#"))
+                .forEach(bound ->
+                        boundSettings.put(bound.getKey(), toSettingText(bound.getValue())));
+        return boundSettings;
+    }
+
+    /// Infers the bounds that set the numbers of hosts and are missing from the logs. For
+    /// each role, selects a bound that yields as many hosts as have written a log.
+    ///
+    /// @param knownSettings the settings so far
+    public Map<String, String> inferHostCountBounds(
+            Model model, Map<String, String> knownSettings) {
+        var hostCountBounds = new LinkedHashMap<String, String>();
+        for (var roleAndCount : hostCountsByRole().entrySet()) {
+            var boundSettings = new LinkedHashMap<>(knownSettings);
+            boundSettings.putAll(hostCountBounds);
+            if (countHostsOfRole(model, boundSettings, roleAndCount.getKey())
+                    == roleAndCount.getValue()) {
+                continue;
+            }
+            for (var bound : model.bounds().bounds()) {
+                var candidateSettings = new LinkedHashMap<>(boundSettings);
+                if (candidateSettings.putIfAbsent(bound.name(), "" + roleAndCount.getValue())
+                                == null
+                        && countHostsOfRole(model, candidateSettings, roleAndCount.getKey())
+                                == roleAndCount.getValue()) {
+                    hostCountBounds.put(bound.name(), "" + roleAndCount.getValue());
+                    break;
+                }
+            }
+        }
+        return hostCountBounds;
+    }
+
+    /// Returns the number of hosts of each role, computed from the highest host index in the
+    /// logs. This is a lower bound, because a host that was stopped early may have no log.
+    private Map<String, Long> hostCountsByRole() {
+        return logFiles.stream()
+                .map(file -> Objects.requireNonNull(file.currentLine()).get("host").getAsString())
+                .map(LoggedValueDecoder::parseHostId)
+                .collect(Collectors.toMap(HostId::role, host -> host.index() + 1L, Math::max));
+    }
+
+    private static long countHostsOfRole(
+            Model model, Map<String, String> boundSettings, String roleName) {
+        try {
+            var hosts = model.within(boundSettings, Optional.empty()).hosts();
+            return hosts.stream().filter(host -> host.role().equals(roleName)).count();
+        } catch (IllegalArgumentException | MistakeException _) {
+            return -1;
+        }
+    }
+
+    private static String toSettingText(JsonElement value) {
+        return value.isJsonArray()
+                ? StreamSupport.stream(value.getAsJsonArray().spliterator(), false)
+                        .map(JsonElement::getAsString)
+                        .collect(Collectors.joining(","))
+                : value.getAsString();
+    }
+
+    /// Returns the state invariants that can be checked from the logs. This excludes claims
+    /// that read hosts without a log (such as clients) or ghost variables that observe them,
+    /// and claims that quantify over a domain that cannot be enumerated (such as log slots).
+    public List<String> checkableClaimNames(Instance instance) {
+        var loggedHostNames =
+                logFiles.stream()
+                        .map(file ->
+                                Objects.requireNonNull(file.currentLine())
+                                        .get("host")
+                                        .getAsString())
+                        .collect(Collectors.toSet());
+        var unloggedRoles =
+                instance.setup().roles().stream()
+                        .filter(role ->
+                                instance.hosts().stream()
+                                        .filter(host -> host.role().equals(role.name()))
+                                        .anyMatch(
+                                                host -> !loggedHostNames.contains(host.toString())))
+                        .<Class<?>>map(role -> role.state())
+                        .toList();
+        return instance.model().claims().stream()
+                .filter(ClaimSampler::isStateInvariant)
+                .filter(claim -> isCheckable(instance, claim, unloggedRoles))
+                .map(ClaimType::name)
+                .toList();
+    }
+
+    private static boolean isCheckable(
+            Instance instance, ClaimType claim, List<Class<?>> unloggedRoles) {
+        return Stream.concat(claim.components().stream(), claim.witness().stream())
+                .allMatch(component ->
+                        switch (component) {
+                            case Component.Hosts(var stateClass) ->
+                                    !unloggedRoles.contains(stateClass);
+                            case Component.AllHosts(var stateClass) ->
+                                    !unloggedRoles.contains(stateClass);
+                            case Component.GhostVariables _ -> unloggedRoles.isEmpty();
+                            case Component.Changes _,
+                                    Component.Abstraction _,
+                                    Component.TheEnvironment _,
+                                    Component.SharedVariables _ ->
+                                    false;
+                            case Component.Values(var parameter) ->
+                                    hasDomain(instance, claim, parameter);
+                            case Component.Packets _,
+                                    Component.AllPackets _,
+                                    Component.AllCopies _,
+                                    Component.Inboxes _,
+                                    Component.TheBounds _ ->
+                                    true;
+                        });
+    }
+
+    private static boolean hasDomain(Instance instance, ClaimType claim, Parameter parameter) {
+        try {
+            var _ = instance.domains().of(claim.record(), parameter);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /// Replays the logs in the model to their ends.
+    ///
+    /// @param instance the model instance, with the claims to check
+    /// @throws UnreadableLogException if a line does not match the model
+    public ConformanceResult replayToEnd(Instance instance) throws IOException {
+        return new LogReplayer(instance, logFiles, LogReplayer.MemoryLimits.KEEP_ALL_PACKETS)
+                .replayToEnd();
+    }
+
+    /// Returns a replayer for the logs of hosts that are still running.
+    ///
+    /// @param instance the model instance, with the claims to check
+    /// @throws UnreadableLogException if the logged hosts do not belong to the model
+    public LogReplayer createLiveReplayer(Instance instance, LogReplayer.MemoryLimits memoryLimits)
+            throws IOException {
+        return new LogReplayer(instance, logFiles, memoryLimits);
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var file : logFiles) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package dev.ironwright.invariants.estimate;
+
+import dev.ironwright.explorer.Forecast;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Records;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// Heuristically finds the counters and collections that make a state space infinite.
+///
+/// It runs one execution that prefers steps that increase a value, and reports the fields that
+/// keep growing past every configured bound. The sizes of search levels are not a reliable
+/// signal, because they can shrink for a while even when a counter is unbounded.
+public final class UnboundedFieldDetector {
+
+    private static final int MAX_EXECUTION_STEPS = 400;
+    private static final String PACKETS_SUFFIX = " packets";
+
+    /// The number of phases into which the execution is divided. A bounded field stops
+    /// growing before the last one.
+    private static final int PHASE_COUNT = 8;
+
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
+
+    private final Tables transitionTables;
+    private final Monitor claimMonitor;
+    private final Row[] transitionRows;
+    private final Arrival successor;
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final Map<String, Long> maxSizesByField = new TreeMap<>();
+    private final Map<String, boolean[]> growthPhasesByField = new TreeMap<>();
+
+    private UnboundedFieldDetector(Instance instance) {
+        transitionTables = new Tables(instance);
+        claimMonitor = new ClaimMonitor(transitionTables);
+        transitionRows = new Row[transitionTables.rowsAtMost()];
+        successor = new Arrival(transitionTables.width());
+    }
+
+    /// Adds the fields that grow without bound, if any, to the report of a search that a
+    /// limit stopped.
+    public static Report addForecast(Report report) {
+        var forecast = report.remarks().forecast();
+        if (!(report.verdict() instanceof Verdict.HoldsWithin) || forecast.isEmpty()) {
+            return report;
+        }
+        var growingFieldNames = findGrowingFieldsWithTimeout(report.instance());
+        return growingFieldNames.isEmpty()
+                ? report
+                : report.withForecast(
+                        Forecast.endless(report.census().distinct(), growingFieldNames));
+    }
+
+    /// Returns the fields that keep growing, such as `Worker.sent`. If there are none,
+    /// returns the message types whose packets keep accumulating.
+    private static List<String> findGrowingFieldsWithTimeout(Instance instance) {
+        var fieldNames = new ArrayList<String>();
+        var thread =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("growing fields")
+                        .start(() -> {
+                            var growingFieldNames =
+                                    new UnboundedFieldDetector(instance).runRandomExecution();
+                            synchronized (fieldNames) {
+                                fieldNames.addAll(growingFieldNames);
+                            }
+                        });
+        try {
+            thread.join(2 * TIMEOUT_NANOS / 1_000_000); // a step may never return
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        synchronized (fieldNames) {
+            return List.copyOf(fieldNames);
+        }
+    }
+
+    private List<String> runRandomExecution() {
+        int stepCount = 0;
+        try {
+            var initialState =
+                    transitionTables.initial().stream()
+                            .filter(it -> claimMonitor.admits(Arrival.at(it)))
+                            .findFirst();
+            long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+            var state = initialState.orElse(null);
+            while (state != null
+                    && stepCount < MAX_EXECUTION_STEPS
+                    && System.nanoTime() - deadlineNanos < 0) {
+                state = randomSuccessor(state, stepCount++).orElse(null);
+            }
+            return state == null ? List.of() : growingFields(stepCount);
+        } catch (MistakeException _) {
+            return List.of(); // the search did not reach this error, so it is not reported
+        }
+    }
+
+    private List<String> growingFields(int stepCount) {
+        long largestBound = largestMagnitudeIn(transitionTables.instance().bounds());
+        int phaseCount = stepCount * PHASE_COUNT / MAX_EXECUTION_STEPS;
+        var growingFieldNames =
+                growthPhasesByField.entrySet().stream()
+                        .filter(fieldEntry ->
+                                phaseCount > PHASE_COUNT / 2
+                                        && maxSizesByField.getOrDefault(fieldEntry.getKey(), 0L)
+                                                > largestBound)
+                        .filter(fieldEntry -> grewInEveryPhase(fieldEntry.getValue(), phaseCount))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        var nonPacketFieldNames =
+                growingFieldNames.stream()
+                        .filter(fieldName -> !fieldName.endsWith(PACKETS_SUFFIX))
+                        .toList();
+        return nonPacketFieldNames.isEmpty() ? growingFieldNames : nonPacketFieldNames;
+    }
+
+    private static boolean grewInEveryPhase(boolean[] grewInPhase, int phaseCount) {
+        for (int phase = 0; phase < phaseCount; phase++) {
+            if (!grewInPhase[phase]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns a random successor, preferring one in which a field exceeds its previous
+    /// maximum.
+    private Optional<int[]> randomSuccessor(int[] state, int stepNumber) {
+        var increasingSuccessors = new ArrayList<int[]>();
+        var otherSuccessors = new ArrayList<int[]>();
+        int rowCount = transitionTables.rowsOf(state, transitionRows);
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int i = 0; i < transitionRows[rowIndex].moving(); i++) {
+                transitionTables.apply(
+                        state,
+                        transitionRows[rowIndex],
+                        transitionRows[rowIndex].moving(i),
+                        successor);
+                if (successor.changes() > 0 && claimMonitor.admits(successor)) {
+                    var successorList =
+                            successorExceedsMaxSize() ? increasingSuccessors : otherSuccessors;
+                    successorList.add(successor.state().clone());
+                }
+            }
+        }
+        var preferredSuccessors =
+                increasingSuccessors.isEmpty() ? otherSuccessors : increasingSuccessors;
+        if (preferredSuccessors.isEmpty()) {
+            return Optional.empty();
+        }
+        var chosenState = preferredSuccessors.get(random.nextInt(preferredSuccessors.size()));
+        for (int slot = 0; slot < transitionTables.slots(); slot++) {
+            if (chosenState[slot] != state[slot]) {
+                fieldSizesInSlot(slot, chosenState[slot])
+                        .forEach((fieldName, size) -> recordSize(fieldName, size, stepNumber));
+            }
+        }
+        return Optional.of(chosenState);
+    }
+
+    private boolean successorExceedsMaxSize() {
+        for (int i = 0; i < successor.changes(); i++) {
+            int slot = successor.changed(i);
+            for (var sizeEntry : fieldSizesInSlot(slot, successor.state()[slot]).entrySet()) {
+                if (sizeEntry.getValue() > maxSizesByField.getOrDefault(sizeEntry.getKey(), 0L)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void recordSize(String fieldName, long size, int stepNumber) {
+        if (size > maxSizesByField.getOrDefault(fieldName, 0L)) {
+            maxSizesByField.put(fieldName, size);
+            growthPhasesByField
+                            .computeIfAbsent(fieldName, _ -> new boolean[PHASE_COUNT])[
+                            stepNumber * PHASE_COUNT / MAX_EXECUTION_STEPS] =
+                    true;
+        }
+    }
+
+    /// Measures one entry of the state vector. Returns the size of each field for a host or
+    /// the shared variables, and the number of packets of each message type for a channel.
+    private Map<String, Long> fieldSizesInSlot(int slot, int valueId) {
+        if (slot >= transitionTables.firstChannelSlot()) {
+            var sizesByField = new HashMap<String, Long>();
+            for (var packet : transitionTables.channelAt(slot).packets(valueId)) {
+                var messageTypeName = ((Packet<?>) packet).message().getClass().getSimpleName();
+                sizesByField.merge(messageTypeName + PACKETS_SUFFIX, 1L, Long::sum);
+            }
+            return sizesByField;
+        }
+        if (slot < transitionTables.hosts()) {
+            return fieldSizes(transitionTables.state(slot, valueId));
+        }
+        return slot == transitionTables.sharedSlot() && transitionTables.hasShared()
+                ? fieldSizes(transitionTables.shared(valueId))
+                : Map.of();
+    }
+
+    private static Map<String, Long> fieldSizes(Object value) {
+        var sizesByField = new HashMap<String, Long>();
+        var type = value.getClass();
+        if (type.isRecord()) {
+            for (var component : Records.components(type)) {
+                sizesByField.put(
+                        type.getSimpleName() + "." + component.getName(),
+                        largestMagnitudeIn(Records.get(component, value)));
+            }
+        }
+        return sizesByField;
+    }
+
+    /// Returns the largest number or collection size that occurs in a value.
+    private static long largestMagnitudeIn(Object value) {
+        return switch (value) {
+            case Number number -> Math.abs(number.longValue());
+            case String text -> text.length();
+            case Collection<?> elements ->
+                    Math.max(
+                            elements.size(),
+                            elements.stream()
+                                    .mapToLong(UnboundedFieldDetector::largestMagnitudeIn)
+                                    .max()
+                                    .orElse(0));
+            case Map<?, ?> map ->
+                    Math.max(largestMagnitudeIn(map.keySet()), largestMagnitudeIn(map.values()));
+            case Record record ->
+                    Records.components(record.getClass()).stream()
+                            .mapToLong(
+                                    component -> largestMagnitudeIn(Records.get(component, record)))
+                            .max()
+                            .orElse(0);
+            default -> 0;
+        };
+    }
+}

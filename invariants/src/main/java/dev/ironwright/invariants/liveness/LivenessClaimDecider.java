@@ -1,0 +1,169 @@
+package dev.ironwright.invariants.liveness;
+
+import dev.ironwright.protocols.Chain;
+import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/// Decides liveness claims, and reports which fairness assumptions and bounds each verdict
+/// depends on.
+final class LivenessClaimDecider {
+
+    /// In larger graphs, the fairness assumptions that a claim does not need are not
+    /// determined.
+    private static final int MAX_STATES_TO_MINIMIZE_FAIRNESS = 20_000;
+
+    private final StateGraph stateGraph;
+    private final List<Fairness> fairnessAssumptions;
+    private final LassoDecider lassoDecider;
+    private boolean hasScannedAllStates;
+
+    LivenessClaimDecider(StateGraph stateGraph, List<Fairness> fairnessAssumptions) {
+        this.stateGraph = stateGraph;
+        this.fairnessAssumptions = List.copyOf(fairnessAssumptions);
+        lassoDecider = new LassoDecider(stateGraph);
+    }
+
+    /// Decides a claim. The result is undecided if a limit is reached.
+    LivenessClaimResult decideWithinLimits(ClaimType claimType) {
+        if (stateGraph.reachedLimit().isPresent()) {
+            return new LivenessClaimResult(
+                    claimType.name(),
+                    new LivenessVerdict.Undecided(stateGraph.reachedLimit().get()),
+                    0,
+                    List.of());
+        }
+        try {
+            return stateGraph
+                    .limits()
+                    .enforceDuring(stateGraph.transitionTables(), () -> decide(claimType));
+        } catch (LivenessLimits.LimitReachedException e) {
+            return new LivenessClaimResult(
+                    claimType.name(), new LivenessVerdict.Undecided(e.limit()), 0, List.of());
+        }
+    }
+
+    private LivenessClaimResult decide(ClaimType claimType) {
+        var clockDependentStates = lassoDecider.clockDependentStates(claimType);
+        stateGraph.setClockDependentStates(clockDependentStates);
+        var lassoResult = lassoDecider.decide(claimType, fairnessAssumptions);
+        var claimResult =
+                claimType.is(Chain.class)
+                        ? withProofChainReports(claimType, lassoResult)
+                        : lassoResult;
+        if (!(lassoResult.verdict() instanceof LivenessVerdict.Holds)) {
+            return claimResult;
+        }
+        var reachedBoundNames = new TreeSet<>(reachedBoundNames());
+        if (!clockDependentStates.isEmpty()) {
+            reachedBoundNames.add(LivenessClaimResult.CLOCK_BOUND_NAME);
+        }
+        return reachedBoundNames.isEmpty()
+                ? claimResult.withUnneededFairness(unneededFairness(claimType))
+                : claimResult.withTruncatingBounds(List.copyOf(reachedBoundNames));
+    }
+
+    /// Returns the names of the model's bounds that cut off at least one transition. Scans the
+    /// entire state graph, because the search for one claim may visit only some states.
+    private Set<String> reachedBoundNames() {
+        if (!hasScannedAllStates && stateGraph.truncations().mayRemoveSteps()) {
+            var successorBuffer = new SuccessorBuffer(stateGraph);
+            for (int stateIndex = 0; stateIndex < stateGraph.size(); stateIndex++) {
+                var _ = successorBuffer.loadSuccessors(stateIndex);
+            }
+            hasScannedAllStates = true;
+        }
+        return stateGraph.truncations().reachedBoundNames();
+    }
+
+    private LivenessClaimResult withProofChainReports(
+            ClaimType claimType, LivenessClaimResult claimResult) {
+        var chainReports =
+                new ProofChainChecker(stateGraph, fairnessAssumptions).checkChain(claimType);
+        boolean claimHolds = claimResult.verdict() instanceof LivenessVerdict.Holds;
+        var brokenChainReport =
+                chainReports.stream()
+                        .filter(chainReport -> !chainReport.areAllLinksValid())
+                        .findFirst();
+        if (brokenChainReport.isEmpty() && !claimHolds) {
+            throw new IllegalStateException(
+                    "found a liveness counterexample although all links are valid in chain "
+                            + claimType.name());
+        }
+        var verdict =
+                claimHolds && brokenChainReport.isPresent()
+                        ? new LivenessVerdict.BrokenProofChain(
+                                brokenChainReport.get().chainInstance(),
+                                brokenChainReport.get().firstInvalidLink())
+                        : claimResult.verdict();
+        return claimResult.withChainReports(verdict, chainReports);
+    }
+
+    /// Returns each fairness assumption that can be removed on its own without violating the
+    /// claim.
+    private List<String> unneededFairness(ClaimType claimType) {
+        var unneededAssumptions = new ArrayList<String>();
+        for (int i = 0;
+                stateGraph.size() <= MAX_STATES_TO_MINIMIZE_FAIRNESS
+                        && i < fairnessAssumptions.size();
+                i++) {
+            var remainingFairness = new ArrayList<>(fairnessAssumptions);
+            var omittedAssumption = remainingFairness.remove(i);
+            if (lassoDecider.decide(claimType, remainingFairness).verdict()
+                    instanceof LivenessVerdict.Holds) {
+                unneededAssumptions.add(HelpfulSteps.describe(omittedAssumption));
+            }
+        }
+        return unneededAssumptions;
+    }
+
+    /// Describes the fairness conditions whose steps are never enabled or never change the state.
+    /// Returns none if a limit is reached first.
+    List<String> ineffectiveFairnessWarnings() {
+        try {
+            return stateGraph.reachedLimit().isPresent()
+                    ? List.of()
+                    : stateGraph
+                            .limits()
+                            .enforceDuring(
+                                    stateGraph.transitionTables(), this::findIneffectiveFairness);
+        } catch (LivenessLimits.LimitReachedException _) {
+            return List.of();
+        }
+    }
+
+    private List<String> findIneffectiveFairness() {
+        var fairnessConditions = new FairnessConditions(fairnessAssumptions);
+        var stutteringConditions = new FairnessConditions(fairnessAssumptions);
+        var successorBuffer = new SuccessorBuffer(stateGraph);
+        for (int stateIndex = 0; stateIndex < stateGraph.size(); stateIndex++) {
+            int successorCount = successorBuffer.loadSuccessors(stateIndex);
+            for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
+                var _ = fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex));
+            }
+        }
+        var ineffectiveIndices =
+                IntStream.range(0, fairnessAssumptions.size())
+                        .filter(i -> !fairnessConditions.hasConditionFor(i))
+                        .boxed()
+                        .toList();
+        for (int stateIndex = 0;
+                stateIndex < stateGraph.size() && !ineffectiveIndices.isEmpty();
+                stateIndex++) {
+            successorBuffer.forEachStutteringStep(stateIndex, stutteringConditions::conditionIdsOf);
+        }
+        return ineffectiveIndices.stream()
+                .map(i ->
+                        HelpfulSteps.describe(fairnessAssumptions.get(i))
+                                + " has no effect: the step that it covers "
+                                + (stutteringConditions.hasConditionFor(i)
+                                        ? "never changes the state"
+                                        : "is never enabled"))
+                .toList();
+    }
+}

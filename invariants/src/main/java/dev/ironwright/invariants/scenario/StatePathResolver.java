@@ -1,0 +1,273 @@
+package dev.ironwright.invariants.scenario;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.scenario.FieldCondition.ComparisonOperator;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Resolves paths such as `replica0.log[1]` in a state, and evaluates scenario conditions on
+/// them.
+final class StatePathResolver {
+
+    private static final Pattern PATH_SEGMENT_PATTERN =
+            Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
+
+    private final GlobalState state;
+
+    StatePathResolver(GlobalState state) {
+        this.state = state;
+    }
+
+    /// The value at a path in the state, or the reason why the path does not resolve.
+    private sealed interface PathResolution {
+
+        record ResolvedValue(Object value) implements PathResolution {}
+
+        record Unresolved(String reason) implements PathResolution {}
+    }
+
+    /// Returns the failure message of a condition, or empty if it holds.
+    Optional<String> failureMessage(FieldCondition condition) {
+        return switch (resolvePath(condition.fieldPath())) {
+            case PathResolution.Unresolved(var reason) -> Optional.of(reason);
+            case PathResolution.ResolvedValue(var value) ->
+                    conditionHolds(condition, value)
+                            ? Optional.empty()
+                            : Optional.of(
+                                    condition.fieldPath()
+                                            + " is "
+                                            + ValuePattern.exactPatternOf(value));
+        };
+    }
+
+    /// Grades the answer to a question. The answer must be a literal value, not another path.
+    AnswerGrade gradeAnswer(ScenarioLine.QuestionLine question) {
+        return switch (resolvePath(question.valuePath())) {
+            case PathResolution.Unresolved _ -> AnswerGrade.NO_SUCH_PLACE;
+            case PathResolution.ResolvedValue(var value) ->
+                    question.answer()
+                            .map(answer ->
+                                    answer.matchesCompletely(value)
+                                            ? AnswerGrade.RIGHT
+                                            : AnswerGrade.WRONG)
+                            .orElse(AnswerGrade.OPEN);
+        };
+    }
+
+    /// Returns the value at a path in scenario syntax, if the path exists.
+    Optional<String> valueTextAt(String path) {
+        return resolvePath(path) instanceof PathResolution.ResolvedValue(var value)
+                ? Optional.of(ValuePattern.exactPatternOf(value).toString())
+                : Optional.empty();
+    }
+
+    private boolean conditionHolds(FieldCondition condition, Object value) {
+        return switch (condition.operator()) {
+            case IS -> matchesValue(condition.expectedValue(), value);
+            case IS_NOT -> !matchesValue(condition.expectedValue(), value);
+            case HAS -> containsMatch(condition.expectedValue(), value);
+            case HAS_NO -> !containsMatch(condition.expectedValue(), value);
+            case AT_MOST, AT_LEAST, LESS, MORE ->
+                    compareNumerically(value, condition.expectedValue())
+                            .filter(comparisonResult ->
+                                    satisfiesOperator(condition.operator(), comparisonResult))
+                            .isPresent();
+        };
+    }
+
+    /// Returns whether a value matches a pattern. If the pattern is a field path such as
+    /// `replica0.log`, the value is also compared with that field of the current state.
+    private boolean matchesValue(ValuePattern pattern, Object value) {
+        return pattern.matches(value)
+                || pattern instanceof ValuePattern.WordPattern(var path)
+                        && path.contains(".")
+                        && resolvePath(path)
+                                instanceof PathResolution.ResolvedValue(var referencedValue)
+                        && unwrapOptional(value).equals(unwrapOptional(referencedValue));
+    }
+
+    private static boolean containsMatch(ValuePattern pattern, Object value) {
+        return switch (unwrapOptional(value)) {
+            case Collection<?> elements -> elements.stream().anyMatch(pattern::matches);
+            case Map<?, ?> map -> map.keySet().stream().anyMatch(pattern::matches);
+            default -> false;
+        };
+    }
+
+    private Optional<Integer> compareNumerically(Object value, ValuePattern pattern) {
+        if (!(unwrapOptional(value) instanceof Number number)
+                || !(pattern instanceof ValuePattern.WordPattern(var text))) {
+            return Optional.empty();
+        }
+        var operandText =
+                resolvePath(text) instanceof PathResolution.ResolvedValue(var resolvedValue)
+                        ? unwrapOptional(resolvedValue).toString()
+                        : text;
+        try {
+            return Optional.of(Long.compare(number.longValue(), Long.parseLong(operandText)));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean satisfiesOperator(ComparisonOperator comparison, int comparisonResult) {
+        return switch (comparison) {
+            case AT_MOST -> comparisonResult <= 0;
+            case AT_LEAST -> comparisonResult >= 0;
+            case LESS -> comparisonResult < 0;
+            case MORE -> comparisonResult > 0;
+            case IS, IS_NOT, HAS, HAS_NO -> false;
+        };
+    }
+
+    private PathResolution resolvePath(String path) {
+        var rootNameEnd = path.split("[.\\[]", 2)[0].length();
+        var resolution = resolveRoot(path.substring(0, rootNameEnd));
+        var segmentMatcher = PATH_SEGMENT_PATTERN.matcher(path).region(rootNameEnd, path.length());
+        while (segmentMatcher.lookingAt()
+                && resolution instanceof PathResolution.ResolvedValue(var value)) {
+            resolution =
+                    segmentMatcher.group(1) == null
+                            ? resolveElement(unwrapOptional(value), segmentMatcher.group(2))
+                            : resolveMember(unwrapOptional(value), segmentMatcher.group(1));
+            segmentMatcher.region(segmentMatcher.end(), path.length());
+        }
+        return resolution;
+    }
+
+    private PathResolution resolveRoot(String rootName) {
+        return switch (rootName) {
+            case "shared" ->
+                    state.shared()
+                            .<PathResolution>map(PathResolution.ResolvedValue::new)
+                            .orElse(missingRootError(rootName));
+            case "ghost" ->
+                    state.ghost()
+                            .<PathResolution>map(PathResolution.ResolvedValue::new)
+                            .orElse(missingRootError(rootName));
+            case "environment" ->
+                    state.environment()
+                            .<PathResolution>map(PathResolution.ResolvedValue::new)
+                            .orElse(missingRootError(rootName));
+            default ->
+                    state.hosts().stream()
+                            .filter(hostState -> hostState.id().toString().equals(rootName))
+                            .findFirst()
+                            .<PathResolution>map(hostState ->
+                                    new PathResolution.ResolvedValue(hostState.state()))
+                            .orElse(missingRootError(rootName));
+        };
+    }
+
+    private PathResolution.Unresolved missingRootError(String rootName) {
+        return new PathResolution.Unresolved(
+                "there is no %s in the state; use one of %s"
+                        .formatted(
+                                rootName,
+                                state.hosts().stream().map(hostState -> hostState.id()).toList()));
+    }
+
+    private static Object unwrapOptional(Object value) {
+        return value instanceof Optional<?> optional && optional.isPresent()
+                ? optional.get()
+                : value;
+    }
+
+    private static PathResolution resolveMember(Object value, String memberName) {
+        return switch (value) {
+            case Collection<?> elements when memberName.equals("size") ->
+                    new PathResolution.ResolvedValue(elements.size());
+            case Map<?, ?> map when memberName.equals("size") ->
+                    new PathResolution.ResolvedValue(map.size());
+            case Map<?, ?> map when memberName.equals("keys") ->
+                    new PathResolution.ResolvedValue(map.keySet());
+            case List<?> list when memberName.equals("last") && !list.isEmpty() ->
+                    new PathResolution.ResolvedValue(list.getLast());
+            case Record record -> resolveRecordMember(record, memberName);
+            default ->
+                    new PathResolution.Unresolved(
+                            "there is no %s in %s"
+                                    .formatted(memberName, ValuePattern.exactPatternOf(value)));
+        };
+    }
+
+    private static PathResolution resolveRecordMember(Record record, String memberName) {
+        return ValuePatternMatcher.componentValue(record, memberName)
+                .or(() ->
+                        findAccessorMethod(record, memberName)
+                                .map(method -> invoke(method, record)))
+                .<PathResolution>map(PathResolution.ResolvedValue::new)
+                .orElseGet(() ->
+                        new PathResolution.Unresolved(
+                                "there is no %s in %s; use one of %s"
+                                        .formatted(
+                                                memberName,
+                                                record.getClass().getSimpleName(),
+                                                fieldNames(record))));
+    }
+
+    private static List<String> fieldNames(Record record) {
+        return ValuePatternBuilder.fieldPatterns(record).stream()
+                .map(ValuePattern.FieldPattern::name)
+                .toList();
+    }
+
+    private static Optional<Method> findAccessorMethod(Record record, String memberName) {
+        return Arrays.stream(record.getClass().getDeclaredMethods())
+                .filter(method ->
+                        method.getName().equals(memberName) && method.getParameterCount() == 0)
+                .filter(method -> method.getReturnType() != void.class)
+                .findFirst();
+    }
+
+    private static Object invoke(Method method, Record record) {
+        try {
+            method.setAccessible(true);
+            return method.invoke(record);
+        } catch (ReflectiveOperationException e) {
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IllegalArgumentException(
+                    "method %s() threw %s in the state %s: %s"
+                            .formatted(
+                                    method.getName(),
+                                    cause.getClass().getSimpleName(),
+                                    ValuePattern.exactPatternOf(record),
+                                    cause.getMessage()),
+                    e);
+        }
+    }
+
+    private static PathResolution resolveElement(Object value, String indexOrKey) {
+        return switch (value) {
+            case List<?> list when indexOrKey.matches("\\d{1,9}") ->
+                    Integer.parseInt(indexOrKey) < list.size()
+                            ? new PathResolution.ResolvedValue(
+                                    list.get(Integer.parseInt(indexOrKey)))
+                            : new PathResolution.Unresolved(
+                                    "there is no [%s] in %s".formatted(indexOrKey, list));
+            case Map<?, ?> map -> resolveMapEntry(map, indexOrKey);
+            default ->
+                    new PathResolution.Unresolved(
+                            "there is no [%s] in %s"
+                                    .formatted(indexOrKey, ValuePattern.exactPatternOf(value)));
+        };
+    }
+
+    private static PathResolution resolveMapEntry(Map<?, ?> map, String indexOrKey) {
+        return map.entrySet().stream()
+                .filter(entry -> entry.getKey().toString().equals(indexOrKey))
+                .findFirst()
+                .<PathResolution>map(entry -> new PathResolution.ResolvedValue(entry.getValue()))
+                .orElseGet(() ->
+                        new PathResolution.Unresolved(
+                                "there is no [%s] in %s"
+                                        .formatted(indexOrKey, ValuePattern.exactPatternOf(map))));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.ironwright.launcher.cli;
+
+import static dev.ironwright.invariants.report.text.LineWrapper.padRight;
+
+import dev.ironwright.invariants.options.ProgramName;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.protocols.internal.Installation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The top-level `--help` text, which lists the commands and exit codes.
+final class TopLevelHelp {
+
+    private TopLevelHelp() {}
+
+    static List<String> helpLines(AnsiStyle style) {
+        var lines = new ArrayList<String>();
+        lines.add(
+                "Ironwright is a model checker for distributed protocols written as Java records.");
+        lines.add("");
+        lines.add(style.bold("./ironwright") + " without arguments opens the window. Commands:");
+        lines.add("");
+        for (var commandName : CommandDispatcher.commandNames()) {
+            var summary =
+                    CommandDispatcher.commandSpecOf(commandName).usageMessage().description()[0];
+            var linePrefix = "  " + style.bold(padRight(commandName, 10)) + "  ";
+            lines.addAll(LineWrapper.wrap(linePrefix, "", List.of(summary)));
+        }
+        if (ProgramName.runsFromCheckout()) {
+            lines.add(
+                    checkoutCommandHelpLine(
+                            style,
+                            "bench",
+                            "Runs the benchmarks, including a comparison with SPIN."));
+            lines.add(checkoutCommandHelpLine(style, "package", "Builds installable packages."));
+        }
+        lines.add("");
+        lines.add("Run ./ironwright COMMAND --help for a command's options. To get started:");
+        lines.add("");
+        lines.add("  ./ironwright list");
+        lines.add("  ./ironwright check two-phase-commit");
+        lines.add("");
+        Installation.current()
+                .map(Installation::homeFolder)
+                .ifPresent(installFolder -> {
+                    lines.add("Manual: " + installFolder.resolve("docs"));
+                    lines.add("Course: " + installFolder.resolve("course"));
+                    lines.add("");
+                });
+        lines.add("Exit codes:");
+        lines.add("");
+        for (var exitCode : ExitCode.values()) {
+            lines.add("  %3d  %s".formatted(exitCode.number(), exitCode.meaning()));
+        }
+        return lines;
+    }
+
+    /// Formats the help line of a command that is available only in a source checkout.
+    private static String checkoutCommandHelpLine(
+            AnsiStyle style, String commandName, String summary) {
+        return "  " + style.bold(padRight(commandName, 10)) + "  " + summary;
+    }
+}

@@ -1,0 +1,270 @@
+package dev.ironwright.launcher.cli.check;
+
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Version;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.ModelErrorText;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.launcher.ci.CheckSubject;
+import dev.ironwright.launcher.ci.CiFinding;
+import dev.ironwright.launcher.ci.CiFinding.Outcome;
+import dev.ironwright.launcher.ci.JUnitXml;
+import dev.ironwright.launcher.ci.SarifJson;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
+import dev.ironwright.launcher.cli.common.OutputFormat;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Prints a check's result as a JUnit XML or SARIF report, with one entry per claim. The verdict
+/// also goes to standard error, for the job's log.
+record CiReportOutput(Console console, OutputFormat format, List<String> commandArguments)
+        implements CheckOutput {
+
+    private static final String SEARCH_FINDING_NAME = "search";
+
+    @Override
+    public void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments) {
+        loadedModel
+                .compiledModel()
+                .warnings()
+                .forEach(warning -> console.printErr(warning.render()));
+    }
+
+    @Override
+    public void printResult(
+            LoadedModel loadedModel,
+            LivenessReport checkResult,
+            Optional<JsonObject> trace,
+            Optional<String> traceFileNote) {
+        console.printErr(FindingsBuilder.verdictSentence(checkResult.report()));
+        if (checkResult.report().verdict() instanceof Verdict.Failed(var error, var _)) {
+            var sources = Optional.of(loadedModel.compiledModel().sources());
+            console.printErr(new ModelErrorText(sources, AnsiStyle.NONE).formatLines(error));
+        }
+        traceFileNote.ifPresent(console::printErr);
+        printReport(
+                format,
+                new CheckSubject(loadedModel.modelName(), commandArguments),
+                new FindingsBuilder(loadedModel, checkResult).buildFindings(),
+                checkResult.report().census().elapsed(),
+                console);
+    }
+
+    /// Prints the report of a check that could not start.
+    static void printFailureReport(
+            OutputFormat format, CheckSubject subject, List<CiFinding> findings, Console console) {
+        printReport(format, subject, findings, Duration.ZERO, console);
+    }
+
+    private static void printReport(
+            OutputFormat format,
+            CheckSubject subject,
+            List<CiFinding> findings,
+            Duration elapsedTime,
+            Console console) {
+        console.print(
+                format == OutputFormat.JUNIT
+                        ? JUnitXml.toXml(subject.modelName(), findings, elapsedTime)
+                        : Json.serialize(SarifJson.of(Version.NUMBER, subject, findings)));
+    }
+
+    /// Builds the report entries: one for each claim, and one for the search itself.
+    private record FindingsBuilder(LoadedModel loadedModel, LivenessReport checkResult) {
+
+        List<CiFinding> buildFindings() {
+            var report = checkResult.report();
+            var failedReportsByName = new LinkedHashMap<String, Report>();
+            recordFailure(report, failedReportsByName);
+            CheckDocument.furtherReports(report)
+                    .forEach(
+                            violationReport -> recordFailure(violationReport, failedReportsByName));
+            var findings = new ArrayList<>(List.of(searchFinding(failedReportsByName)));
+            for (var claim : report.instance().model().claims()) {
+                if (!claim.is(Constraint.class) && !claim.is(Final.class)) {
+                    findings.add(claimFinding(claim, failedReportsByName));
+                }
+            }
+            return findings;
+        }
+
+        /// Stores a failed report under the name of its claim, or under `searchFinding` if no claim
+        /// caused the failure.
+        private static void recordFailure(Report report, Map<String, Report> failedReportsByName) {
+            switch (report.verdict()) {
+                case Verdict.Violated safetyViolation ->
+                        failedReportsByName.putIfAbsent(safetyViolation.property(), report);
+                case Verdict.NotLive livenessViolation ->
+                        failedReportsByName.putIfAbsent(livenessViolation.property(), report);
+                case Verdict.BrokenLink brokenLink ->
+                        failedReportsByName.putIfAbsent(brokenLink.property(), report);
+                case Verdict.Unreached(var unreachedGoals) ->
+                        unreachedGoals.forEach(
+                                goal -> failedReportsByName.putIfAbsent(goal, report));
+                case Verdict.Deadlock _, Verdict.Failed _, Verdict.HoldsWithin _ ->
+                        failedReportsByName.putIfAbsent(SEARCH_FINDING_NAME, report);
+                case Verdict.Holds _ -> {}
+            }
+        }
+
+        private CiFinding searchFinding(Map<String, Report> failedReportsByName) {
+            var report = failedReportsByName.get(SEARCH_FINDING_NAME);
+            if (report == null) {
+                return checkResult.report().exploredAll()
+                        ? CiFinding.of(SEARCH_FINDING_NAME, Outcome.HOLDS, "")
+                        : CiFinding.of(
+                                SEARCH_FINDING_NAME,
+                                Outcome.UNDECIDED,
+                                "The search stopped at a violation.");
+            }
+            var outcome =
+                    report.verdict() instanceof Verdict.Deadlock ? Outcome.FAILS : Outcome.ERROR;
+            var errorLocation =
+                    report.verdict() instanceof Verdict.Failed(var modelError, var _)
+                            ? loadedModel.compiledModel().sources().locate(modelError.site())
+                            : Optional.<Span>empty();
+            return new CiFinding(
+                    SEARCH_FINDING_NAME,
+                    outcome,
+                    "",
+                    verdictSentence(report),
+                    counterexampleLines(report.verdict()),
+                    errorLocation.or(() ->
+                            loadedModel
+                                    .compiledModel()
+                                    .sources()
+                                    .locate(report.instance().model().type())),
+                    errorLocation.isPresent() ? List.of() : stepLocations(report.verdict()));
+        }
+
+        private CiFinding claimFinding(ClaimType claim, Map<String, Report> failedReportsByName) {
+            var claimName = claim.name();
+            var sources = loadedModel.compiledModel().sources();
+            var description = sources.doc(claim.record()).orElse("");
+            var location = sources.locate(claim.record());
+            var report = failedReportsByName.get(claimName);
+            if (report != null) {
+                var verdict = report.verdict();
+                return new CiFinding(
+                        claimName,
+                        Outcome.FAILS,
+                        description,
+                        verdictSentence(report),
+                        counterexampleLines(verdict),
+                        location,
+                        stepLocations(verdict));
+            }
+            var outcome = claimOutcome(claimName);
+            var message =
+                    switch (outcome) {
+                        case HOLDS, ERROR -> "";
+                        case FAILS ->
+                                "The claim is violated. Run check --property "
+                                        + claimName
+                                        + " to see the counterexample.";
+                        case UNDECIDED -> "Not decided: %s.".formatted(undecidedReason());
+                    };
+            return new CiFinding(
+                    claimName, outcome, description, message, List.of(), location, List.of());
+        }
+
+        private String undecidedReason() {
+            return checkResult.report().verdict() instanceof Verdict.HoldsWithin partialVerdict
+                            && partialVerdict.limit() == Verdict.Limit.UNSUPPORTED
+                    ? VerdictSentence.describeLimitCause(partialVerdict.limit())
+                    : "the search stopped early";
+        }
+
+        /// Returns the outcome of a claim for which no counterexample was found. An invariant
+        /// is reported as holding only if the search explored all states.
+        private Outcome claimOutcome(String claimName) {
+            var livenessVerdict =
+                    checkResult.claimResults().stream()
+                            .filter(claimResult -> claimResult.claimName().equals(claimName))
+                            .map(LivenessClaimResult::verdict)
+                            .findFirst();
+            if (livenessVerdict.isPresent()) {
+                return switch (livenessVerdict.get()) {
+                    case LivenessVerdict.Holds _ -> Outcome.HOLDS;
+                    case LivenessVerdict.Violated _, LivenessVerdict.BrokenProofChain _ ->
+                            Outcome.FAILS;
+                    case LivenessVerdict.Undecided _ -> Outcome.UNDECIDED;
+                };
+            }
+            boolean isDecided =
+                    checkResult.report().goals().containsKey(claimName)
+                            || (checkResult.report().exploredAll()
+                                    && !checkResult.undecidedClaimNames().contains(claimName));
+            return isDecided ? Outcome.HOLDS : Outcome.UNDECIDED;
+        }
+
+        private static String verdictSentence(Report report) {
+            return new VerdictSentence(report).fullSentence().toString();
+        }
+
+        private List<String> counterexampleLines(Verdict verdict) {
+            return loadedModel
+                    .counterexampleTree(verdict)
+                    .map(trace -> new TraceText(AnsiStyle.NONE).formatLines(trace))
+                    .orElse(List.of());
+        }
+
+        /// Returns the source locations of the counterexample's steps, omitting environment
+        /// steps and actions without source.
+        private List<CiFinding.StepLocation> stepLocations(Verdict verdict) {
+            var stepLocations = new ArrayList<CiFinding.StepLocation>();
+            verdict.counterexample()
+                    .ifPresent(trace ->
+                            trace.transitions()
+                                    .forEach(transition ->
+                                            addStepLocation(transition.step(), stepLocations)));
+            return stepLocations;
+        }
+
+        private void addStepLocation(Step step, List<CiFinding.StepLocation> stepLocations) {
+            var hostPrefix = step instanceof Step.Taken hostStep ? hostStep.host() + "  " : "";
+            actionOf(step)
+                    .flatMap(action ->
+                            actionLocation(
+                                    loadedModel.compiledModel().sources(), action, hostPrefix))
+                    .ifPresent(stepLocations::add);
+        }
+
+        private static Optional<CiFinding.StepLocation> actionLocation(
+                Sources sources, Action<?> action, String hostPrefix) {
+            return sources.locate(action.getClass())
+                    .map(span ->
+                            new CiFinding.StepLocation(
+                                    hostPrefix + action.getClass().getSimpleName(), span));
+        }
+
+        private static Optional<Action<?>> actionOf(Step step) {
+            return switch (step) {
+                case Step.Taken hostStep -> Optional.of(hostStep.action());
+                case Step.Shared sharedStep -> Optional.of(sharedStep.action());
+                case Step.Environmental _ -> Optional.empty();
+            };
+        }
+    }
+}

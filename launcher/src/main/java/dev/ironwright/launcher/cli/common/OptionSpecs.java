@@ -1,0 +1,204 @@
+package dev.ironwright.launcher.cli.common;
+
+import dev.ironwright.explorer.Order;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Factories for picocli option definitions. [ParsedOptions] converts the options' values.
+public final class OptionSpecs {
+
+    public static final String MODEL_LABEL = "MODEL";
+
+    public static final String SCENARIO_LABEL = "SCENARIO";
+
+    private OptionSpecs() {}
+
+    public static OptionSpec flagOption(String name, String... description) {
+        return OptionSpec.builder(name)
+                .arity("0")
+                .type(boolean.class)
+                .description(description)
+                .build();
+    }
+
+    public static OptionSpec valueOption(String name, String valueLabel, String... description) {
+        return OptionSpec.builder(name)
+                .arity("1")
+                .type(String.class)
+                .paramLabel(valueLabel)
+                .description(description)
+                .build();
+    }
+
+    /// An option with one of a few values; the first is the default.
+    public static OptionSpec choiceOption(
+            String name, List<String> allowedValues, String... description) {
+        return OptionSpec.builder(name)
+                .arity("1")
+                .type(String.class)
+                .paramLabel(String.join("|", allowedValues))
+                .completionCandidates(allowedValues)
+                .description(description)
+                .build();
+    }
+
+    /// An option that may be given several times.
+    public static OptionSpec repeatableOption(
+            String name, String valueLabel, String... description) {
+        return OptionSpec.builder(name)
+                .arity("1")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .paramLabel(valueLabel)
+                .description(description)
+                .build();
+    }
+
+    public static OptionSpec setBoundOption() {
+        return repeatableOption(
+                "--set",
+                "NAME=VALUE",
+                "sets a bound (a parameter of the model);",
+                "a list is written --set ids=3,1,2");
+    }
+
+    public static OptionSpec propertyOption() {
+        return repeatableOption("--property", "NAME", "checks only this claim (may be repeated)");
+    }
+
+    public static OptionSpec networkOption() {
+        return choiceOption(
+                "--network",
+                ParsedOptions.networkLabels(),
+                "overrides the protocol's network model");
+    }
+
+    public static OptionSpec deadlockOption() {
+        return choiceOption("--deadlock", List.of("on", "off"), "whether a deadlock is an error");
+    }
+
+    public static OptionSpec startStateOption() {
+        return valueOption(
+                "--from",
+                "FILE.itf.json[:N]",
+                "starts from state N of a trace (default: its last state)",
+                "instead of the initial states");
+    }
+
+    public static OptionSpec searchOrderOption() {
+        return choiceOption(
+                "--search",
+                Order.labels(),
+                "the search algorithm; symbolic stores sets of states as decision",
+                "diagrams, which suits large models of loosely coupled hosts");
+    }
+
+    public static OptionSpec formatOption() {
+        return choiceOption(
+                "--format",
+                List.of("text", "json"),
+                "json: prints a single JSON object to standard output");
+    }
+
+    public static OptionSpec workersOption() {
+        return valueOption("--workers", "N", "number of search threads (default: one per CPU)");
+    }
+
+    /// Appends the options for state storage.
+    public static List<OptionSpec> withStorageOptions(List<OptionSpec> options) {
+        var storageOptions =
+                List.of(
+                        valueOption(
+                                "--memory",
+                                "SIZE",
+                                "memory limit for the process, such as 512m or 4g",
+                                "(default: three quarters of the machine's memory)"),
+                        flagOption(
+                                "--exact",
+                                "compares whole states instead of fingerprints;",
+                                "takes more time and memory"),
+                        flagOption(
+                                "--no-optimizations",
+                                "disables every cache, shortcut and reduction; much slower,",
+                                "for confirming a verdict"),
+                        valueOption(
+                                "--checkpoint",
+                                "DIR",
+                                "saves the search in this folder, for ./ironwright resume DIR"),
+                        checkpointIntervalOption());
+        return Stream.concat(options.stream(), storageOptions.stream()).toList();
+    }
+
+    public static OptionSpec clusterOption() {
+        return valueOption(
+                "--cluster", "MASTER", "searches on Apache Spark: local[2], spark://HOST:7077");
+    }
+
+    public static OptionSpec partitionsOption() {
+        return valueOption(
+                "--partitions", "N", "partitions of a cluster search (default: two per core)");
+    }
+
+    public static OptionSpec checkpointIntervalOption() {
+        return valueOption("--every", "TIME", "interval between checkpoints (default: 5m)");
+    }
+
+    public static OptionSpec scenarioFileOption(String... description) {
+        return valueOption("--scenario", "FILE.scenario", description);
+    }
+
+    public static OptionSpec traceFileOption() {
+        return valueOption(
+                "--trace",
+                "FILE.itf.json",
+                "writes the counterexample in the Informal Trace Format;",
+                "--trace - writes it to standard output");
+    }
+
+    public static PositionalParamSpec positionalParameter(
+            int index, String arity, String valueLabel, String... description) {
+        return PositionalParamSpec.builder()
+                .index(String.valueOf(index))
+                .arity(arity)
+                .required(!arity.startsWith("0"))
+                .type(String.class)
+                .paramLabel(valueLabel)
+                .description(description)
+                .build();
+    }
+
+    public static PositionalParamSpec modelParameter() {
+        return positionalParameter(
+                0,
+                "1",
+                MODEL_LABEL,
+                "a built-in protocol, a seeded bug of one (paxos:forgets-vote),",
+                "a .java file, a folder of sources, or a jar");
+    }
+
+    public static CommandSpec commandSpec(
+            String summary, List<OptionSpec> options, List<String> examples) {
+        var commandSpec = CommandSpec.create();
+        commandSpec.usageMessage().description(summary).sortOptions(false);
+        options.forEach(commandSpec::addOption);
+        commandSpec.usageMessage().footer(examplesFooter(examples));
+        return commandSpec;
+    }
+
+    private static String[] examplesFooter(List<String> examples) {
+        return Stream.concat(
+                        Stream.of("", "Examples:"),
+                        examples.stream().map(example -> "  ./ironwright " + example))
+                .toArray(String[]::new);
+    }
+
+    public static List<OptionSpec> listOf(OptionSpec... options) {
+        return Arrays.asList(options);
+    }
+}

@@ -1,0 +1,206 @@
+package dev.ironwright.launcher.cli.trace;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.diagram.ExportResult;
+import dev.ironwright.invariants.report.diagram.ExportableTrace;
+import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.invariants.report.diagram.HistoryDiagram;
+import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.invariants.report.diagram.PictureDiagram;
+import dev.ironwright.invariants.report.diagram.PictureDrawing;
+import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.model.Instance;
+
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Implements `trace --save-as`, which exports a trace in the format given by the file
+/// extension.
+///
+/// @param pictureStateNumber the number of the state to draw, if `--picture` was given
+record TraceExport(
+        OutputFile file,
+        TraceExport.ExportContent exportContent,
+        Optional<Integer> pictureStateNumber) {
+
+    private static final String SAVE_AS_OPTION = "--save-as";
+    private static final String PICTURE_OPTION = "--picture";
+    private static final String HISTORY_OPTION = "--history";
+
+    /// The content to export: the whole trace, a picture of one state, or the client history.
+    enum ExportContent {
+        ALL,
+        PICTURE,
+        HISTORY;
+
+        private FileFormats<?> supportedFormats() {
+            return switch (this) {
+                case ALL -> FileFormats.TRACE_FORMATS;
+                case PICTURE -> FileFormats.DRAWING_FORMATS;
+                case HISTORY -> FileFormats.HISTORY_FORMATS;
+            };
+        }
+    }
+
+    static OptionSpec saveAsOption() {
+        return OptionSpecs.valueOption(
+                SAVE_AS_OPTION,
+                "FILE",
+                "exports the trace as a web page (.html), an image (.svg, .png,"
+                        + " .pdf), Mermaid (.mmd) or PlantUML (.puml)");
+    }
+
+    static OptionSpec pictureOption() {
+        return OptionSpecs.valueOption(
+                PICTURE_OPTION,
+                "N",
+                "with --save-as: exports the model's picture of state N (.svg, .png, .pdf)");
+    }
+
+    static OptionSpec historyOption() {
+        return OptionSpecs.flagOption(
+                HISTORY_OPTION,
+                "with --save-as: exports a timeline of client calls and responses"
+                        + " (.svg, .png, .pdf, .mmd, .puml)");
+    }
+
+    static Optional<TraceExport> of(ParsedOptions options) {
+        if (options.stringValue(SAVE_AS_OPTION).isPresent() && options.hasOption("--no-replay")) {
+            throw CommandFailure.usageError(
+                    "%s cannot be combined with --no-replay".formatted(SAVE_AS_OPTION),
+                    "Omit --no-replay.");
+        }
+        return options.stringValue(SAVE_AS_OPTION).map(fileName -> of(fileName, options));
+    }
+
+    private static TraceExport of(String fileName, ParsedOptions options) {
+        var pictureStateNumber = options.positiveInt(PICTURE_OPTION, Integer.MAX_VALUE);
+        boolean exportsHistory = options.hasOption(HISTORY_OPTION);
+        if (exportsHistory && pictureStateNumber.isPresent()) {
+            throw CommandFailure.usageError(
+                    "%s cannot be combined with %s; specify only one"
+                            .formatted(PICTURE_OPTION, HISTORY_OPTION));
+        }
+        var exportContent =
+                exportsHistory
+                        ? ExportContent.HISTORY
+                        : pictureStateNumber.isPresent()
+                                ? ExportContent.PICTURE
+                                : ExportContent.ALL;
+        var supportedFormats = exportContent.supportedFormats();
+        if (supportedFormats.findForFile(Path.of(fileName)).isEmpty()) {
+            throw OptionException.invalidValue(
+                    SAVE_AS_OPTION,
+                    fileName,
+                    "a name that ends with one of " + supportedFormats.describeExtensions());
+        }
+        return new TraceExport(
+                OutputFile.of(SAVE_AS_OPTION, fileName, options),
+                exportContent,
+                pictureStateNumber);
+    }
+
+    /// Writes the files, and prints a confirmation and any warnings.
+    void write(ItfFile itfFile, Trace trace, Instance instance, Console console)
+            throws IOException {
+        var exportedFiles =
+                switch (exportContent) {
+                    case PICTURE ->
+                            exportPicture(pictureStateNumber.orElseThrow(), trace, instance);
+                    case HISTORY -> exportHistory(trace, instance);
+                    case ALL ->
+                            FileFormats.TRACE_FORMATS
+                                    .findForFile(file.path())
+                                    .orElseThrow()
+                                    .export(toExecution(itfFile, trace, instance));
+                };
+        file.writeAll(exportedFiles.contentsByFile(file.path()));
+        console.print("Saved to " + exportedFiles.describeDestination(file.path()) + ".");
+        console.printErr(exportedFiles.warnings());
+    }
+
+    private ExportResult exportHistory(Trace trace, Instance instance) {
+        var historyDiagram =
+                HistoryDiagram.of(trace.last(), instance)
+                        .orElseThrow(() ->
+                                CommandFailure.usageError(
+                                        "no client history is recorded by the model "
+                                                + instance.model().name(),
+                                        "Record a History in a Ghost; see"
+                                                + " docs/language-advanced.md."));
+        return FileFormats.HISTORY_FORMATS
+                .findForFile(file.path())
+                .orElseThrow()
+                .export(historyDiagram);
+    }
+
+    private ExportResult exportPicture(int stateNumber, Trace trace, Instance instance) {
+        if (stateNumber > trace.length()) {
+            throw CommandFailure.usageError(
+                    "the trace has no state %d; choose a state from 1 to %d"
+                            .formatted(stateNumber, trace.length()));
+        }
+        if (!StatePictures.hasPictures(instance)) {
+            throw CommandFailure.usageError(
+                    "no state picture is defined by the model " + instance.model().name(),
+                    "Add `record …(At<…> host) implements Picture`; see"
+                            + " docs/language-advanced.md.");
+        }
+        // As in the window, the picture depends on the other states of the trace.
+        var diagram =
+                PictureDiagram.layOutAll(StatePictures.drawStates(instance, trace.states()))
+                        .get(stateNumber - 1);
+        return FileFormats.DRAWING_FORMATS
+                .findForFile(file.path())
+                .orElseThrow()
+                .export(new PictureDrawing(diagram, PictureColours.LIGHT));
+    }
+
+    private static ExportableTrace toExecution(ItfFile itfFile, Trace trace, Instance instance) {
+        var modelName = itfFile.modelName().orElse(instance.model().name());
+        var title =
+                itfFile.recordedVerdict()
+                        .map(verdict -> modelName + " – " + verdict)
+                        .orElse(modelName);
+        var settingTexts = new ArrayList<String>();
+        itfFile.boundSettings().forEach((name, value) -> settingTexts.add(name + "=" + value));
+        var execution =
+                ExportableTrace.of(
+                        title,
+                        settingTexts.isEmpty()
+                                ? List.of()
+                                : List.of(String.join("  ", settingTexts)),
+                        trace,
+                        instance,
+                        itfFile.loopStartIndex()
+                                .map(OptionalInt::of)
+                                .orElseGet(OptionalInt::empty));
+        return execution
+                .withNotes(itfFile.notes())
+                .withVisibleSequence(
+                        execution.visibleSequence().withEndsInError(endsInError(itfFile)));
+    }
+
+    private static boolean endsInError(ItfFile itfFile) {
+        return switch (itfFile.recordedVerdict().orElse("").split(" ", 2)[0]) {
+            case "violated", "not-inductive", "deadlock", "error" -> true;
+            case "liveness" ->
+                    itfFile.loopStartIndex().stream()
+                            .allMatch(it -> it == itfFile.trace().stateCount() - 1);
+            default -> false;
+        };
+    }
+}

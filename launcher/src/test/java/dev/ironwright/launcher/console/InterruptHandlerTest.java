@@ -1,0 +1,44 @@
+package dev.ironwright.launcher.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+class InterruptHandlerTest {
+
+    private final List<String> events = new ArrayList<>();
+    private final InterruptHandler process = new InterruptHandler(() -> events.add("ended"));
+
+    private boolean reportNoResult() {
+        return events.add("no result");
+    }
+
+    @Test
+    void interruptBeforeWorkExitsWithAMessage() {
+        process.setReporter(this::reportNoResult);
+        process.handleInterrupt();
+        assertEquals(List.of("no result", "ended"), events);
+    }
+
+    @Test
+    void firstInterruptStopsTheWorkAndSecondExitsTheProcess() {
+        process.setReporter(this::reportNoResult);
+        process.setStopAction(() -> events.add("stopped"));
+        process.handleInterrupt();
+        process.setStopAction(() -> events.add("the next one too"));
+        assertEquals(List.of("stopped", "the next one too"), events);
+        process.handleInterrupt();
+        assertEquals(List.of("no result", "ended"), events.subList(2, 4));
+    }
+
+    @Test
+    void interruptDoesNotTruncateAReportBeingPrinted() {
+        process.setReporter(this::reportNoResult);
+        process.disableReporting();
+        process.handleInterrupt();
+        assertEquals(List.of(), events);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.ironwright.protocols.generator.parts;
+
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+
+/// Generates a `cluster.conf` that runs all of the model's servers on localhost.
+final class ClusterConfigFile {
+
+    private static final int FIRST_PORT = 7400;
+
+    private ClusterConfigFile() {}
+
+    static String configText(Instance instance) {
+        var lines = new ArrayList<String>();
+        lines.add("# Server addresses. All servers and clients use the same file.");
+        int port = FIRST_PORT;
+        for (var host : instance.hosts()) {
+            if (isServerRole(instance, host.role())) {
+                lines.add("host.%s = 127.0.0.1:%d".formatted(host, port++));
+            }
+        }
+        lines.add("");
+        lines.add("# Each server stores its persistent state in a subfolder of this folder.");
+        lines.add("data = data");
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Returns the name of the first server.
+    static String firstServerName(Instance instance) {
+        return instance.hosts().stream()
+                .filter(host -> isServerRole(instance, host.role()))
+                .findFirst()
+                .orElseThrow()
+                .toString();
+    }
+
+    private static boolean isServerRole(Instance instance, String roleName) {
+        var clientSpec = instance.setup().clients();
+        return instance.setup().roles().stream()
+                .filter(candidateRole -> candidateRole.name().equals(roleName))
+                .noneMatch(candidateRole ->
+                        clientSpec.filter(it -> it.role() == candidateRole.state()).isPresent());
+    }
+}

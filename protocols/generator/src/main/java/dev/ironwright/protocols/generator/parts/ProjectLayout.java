@@ -1,0 +1,138 @@
+package dev.ironwright.protocols.generator.parts;
+
+import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.steps.Role;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import javax.lang.model.SourceVersion;
+
+/// Maps model types to names and files in the generated project. Types nested in the protocol
+/// class become top-level types, except that subtypes of a sealed interface are nested in it.
+///
+/// @param basePackage the package of the generated project
+/// @param sealedParentNames the sealed parent of each such subtype, by simple name
+record ProjectLayout(
+        ModelSource modelSource,
+        List<Role> roles,
+        String basePackage,
+        Map<String, String> sealedParentNames) {
+
+    static ProjectLayout of(ModelSource modelSource, List<Role> roles, MessageTypes messageTypes) {
+        var sealedParentNames = new HashMap<String, String>();
+        for (var type : modelSource.types()) {
+            sealedParent(modelSource, type)
+                    .ifPresent(parent -> sealedParentNames.put(type.name(), parent.name()));
+            if (messageTypes.extendsGeneratedRoot(type) && !type.type().isInterface()) {
+                sealedParentNames.put(type.name(), messageTypes.rootInterfaceName());
+            }
+        }
+        return new ProjectLayout(
+                modelSource, roles, packageName(modelSource), Map.copyOf(sealedParentNames));
+    }
+
+    private static String packageName(ModelSource modelSource) {
+        var name = modelSource.protocol().name().toLowerCase(Locale.ROOT);
+        return SourceVersion.isKeyword(name) ? name + "protocol" : name;
+    }
+
+    private static Optional<Declared> sealedParent(ModelSource modelSource, Declared type) {
+        var parents =
+                Stream.concat(
+                                Arrays.stream(type.type().getInterfaces()),
+                                Stream.ofNullable(type.type().getSuperclass()))
+                        .filter(Class::isSealed)
+                        .flatMap(parent -> findDeclaration(modelSource, parent).stream())
+                        .toList();
+        return parents.size() == 1 ? Optional.of(parents.getFirst()) : Optional.empty();
+    }
+
+    private static Optional<Declared> findDeclaration(ModelSource modelSource, Class<?> type) {
+        return modelSource.types().stream()
+                .filter(declaredType -> declaredType.type() == type)
+                .findFirst();
+    }
+
+    String runtimePackage() {
+        return basePackage + ".runtime";
+    }
+
+    /// Returns the name of a `java.util` class, qualified if a model type has the same name.
+    String javaUtilName(String simpleName) {
+        return modelSource.type(simpleName).isPresent() ? "java.util." + simpleName : simpleName;
+    }
+
+    /// Returns the path of a top-level type's file.
+    String sourcePathOf(String qualifiedName) {
+        return "src/main/java/" + qualifiedName.replace('.', '/') + ".java";
+    }
+
+    /// Returns the role that has this state type, if any.
+    Optional<Role> roleWithState(Declared type) {
+        return roles.stream().filter(role -> role.state().type() == type.type()).findFirst();
+    }
+
+    /// Returns the canonical name of the generated type.
+    String qualifiedName(Declared type) {
+        var role = roleWithState(type).filter(Role::hasFields);
+        if (role.isPresent()) {
+            return basePackage + "." + role.get().stateTypeOutside();
+        }
+        var parentName = sealedParentNames.get(type.name());
+        return (parentName == null ? basePackage : qualifiedParentName(parentName))
+                + "."
+                + type.name();
+    }
+
+    /// Returns the qualified name of a sealed supertype in the generated project. The
+    /// supertype is either copied from the model or is the generated message interface.
+    private String qualifiedParentName(String parentName) {
+        return modelSource
+                .type(parentName)
+                .map(this::qualifiedName)
+                .orElse(basePackage + "." + parentName);
+    }
+
+    /// Returns the name of the top-level type whose file contains this type.
+    String topLevelTypeName(Declared type) {
+        return qualifiedName(type).substring(basePackage.length() + 1).split("\\.", 2)[0];
+    }
+
+    /// Returns the subtypes that are nested in the named sealed interface.
+    List<Declared> nestedSubtypes(String sealedTypeName) {
+        return modelSource.types().stream()
+                .filter(declaredType ->
+                        Objects.equals(sealedParentNames.get(declaredType.name()), sealedTypeName))
+                .toList();
+    }
+
+    /// Returns the canonical generated name of a model class at any nesting depth.
+    Optional<String> qualifiedName(Class<?> type) {
+        var declaration = findDeclaration(modelSource, type);
+        if (declaration.isPresent()) {
+            return Optional.of(qualifiedName(declaration.get()));
+        }
+        return Optional.ofNullable(type.getDeclaringClass())
+                .flatMap(outerClass ->
+                        generatedEnclosingType(outerClass)
+                                .map(name -> name + "." + type.getSimpleName()));
+    }
+
+    /// Returns the name of the generated class that holds the types nested in the model class
+    /// `outerClass`. If `outerClass` is a host's state record, that is the generated host class.
+    private Optional<String> generatedEnclosingType(Class<?> outerClass) {
+        return roles.stream()
+                .filter(role -> role.state().type() == outerClass && role.hasFields())
+                .findFirst()
+                .map(role -> basePackage + "." + role.host())
+                .or(() -> qualifiedName(outerClass));
+    }
+}

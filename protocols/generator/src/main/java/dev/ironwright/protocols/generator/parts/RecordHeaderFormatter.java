@@ -1,0 +1,26 @@
+package dev.ironwright.protocols.generator.parts;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Joins a record header onto one line if it fits after its annotations were removed.
+final class RecordHeaderFormatter {
+
+    private static final int MAX_LINE_WIDTH = 100;
+
+    private static final Pattern RECORD_HEADER =
+            Pattern.compile("\\Arecord \\w+(<[^(]*>)?\\(([^()]*)\\)([^{]*)\\{", Pattern.DOTALL);
+
+    private RecordHeaderFormatter() {}
+
+    static String joinRecordHeader(String declaration) {
+        var headerMatcher = RECORD_HEADER.matcher(declaration);
+        if (!headerMatcher.find() || headerMatcher.group().contains("//")) {
+            return declaration;
+        }
+        var joinedHeader = headerMatcher.group().replaceAll("\\s*\n\\s*", " ").replace("( ", "(");
+        return joinedHeader.length() + "public ".length() <= MAX_LINE_WIDTH
+                ? headerMatcher.replaceFirst(Matcher.quoteReplacement(joinedHeader))
+                : declaration;
+    }
+}

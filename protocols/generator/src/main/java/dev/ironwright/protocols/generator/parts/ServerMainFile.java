@@ -1,0 +1,407 @@
+package dev.ironwright.protocols.generator.parts;
+
+import com.github.javaparser.ast.expr.ClassExpr;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+
+import dev.ironwright.protocols.Clients;
+import dev.ironwright.protocols.KeyValueService;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Programs;
+import dev.ironwright.protocols.generator.source.Indent;
+import dev.ironwright.protocols.generator.steps.Names;
+import dev.ironwright.protocols.generator.steps.Role;
+import dev.ironwright.protocols.generator.steps.TypeNames;
+import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Generates the server's main class, through which the runtime creates and restores hosts.
+record ServerMainFile(
+        ProjectLayout layout,
+        MessageTypes messageTypes,
+        String modelTitle,
+        Instance instance,
+        TypeNames typeNames) {
+
+    private static final String RUNTIME_PACKAGE_PREFIX = "dev.ironwright.runtime.";
+
+    /// The JDK and runtime classes that the server class may import, by simple name.
+    static final Map<String, String> IMPORTS_BY_SIMPLE_NAME =
+            Map.ofEntries(
+                    Map.entry("IOException", "java.io.IOException"),
+                    Map.entry("List", "java.util.List"),
+                    Map.entry("Map", "java.util.Map"),
+                    Map.entry("Optional", "java.util.Optional"),
+                    Map.entry("TreeMap", "java.util.TreeMap"),
+                    Map.entry("TreeSet", "java.util.TreeSet"),
+                    Map.entry("ClientSession", RUNTIME_PACKAGE_PREFIX + "ClientSession"),
+                    Map.entry("Host", RUNTIME_PACKAGE_PREFIX + "Host"),
+                    Map.entry("HostCode", RUNTIME_PACKAGE_PREFIX + "HostCode"),
+                    Map.entry("HostName", RUNTIME_PACKAGE_PREFIX + "HostName"),
+                    Map.entry("Server", RUNTIME_PACKAGE_PREFIX + "Server"),
+                    Map.entry("NumberedSession", RUNTIME_PACKAGE_PREFIX + "NumberedSession"));
+
+    static String className(ProjectLayout layout) {
+        return layout.modelSource().protocol().name() + "Server";
+    }
+
+    String classCode() {
+        var memberTexts = new ArrayList<String>();
+        memberTexts.add(parametersFieldCode());
+        memberTexts.add(
+                """
+                /// Runs one host: `--host NAME --config FILE`.
+                public static void main(String[] arguments) {
+                    %s.main(new %s(), arguments);
+                }\
+                """
+                        .formatted(runtimeClassName("Server"), className(layout)));
+        memberTexts.add(metadataMethods());
+        memberTexts.add(ParameterMethodsText.methodsCode(layout.modelSource().model().bounds()));
+        Optional.ofNullable(
+                        layout.modelSource().model().type().getAnnotation(KeyValueService.class))
+                .ifPresent(service -> memberTexts.add(keyValueSettingMethod(service)));
+        memberTexts.addAll(
+                new ClientPolicyText(instance.setup(), settableBounds()).overrideMethods());
+        memberTexts.add(hostFactoryMethods());
+        memberTexts.add(boundsMethodCode());
+        memberTexts.add(sessionMethodCode());
+        return """
+        /// The server's entry point. Creates and restores the protocol's hosts.
+        public final class %s implements %s {
+
+        %s
+        }\
+        """
+                .formatted(
+                        className(layout),
+                        runtimeClassName("HostCode"),
+                        memberTexts.stream()
+                                .map(memberText -> Indent.allLines(4, memberText))
+                                .collect(Collectors.joining("\n\n")));
+    }
+
+    /// Returns the name of a runtime class, qualified if a model type has the same name.
+    private String runtimeClassName(String simpleName) {
+        return layout.modelSource().type(simpleName).isPresent()
+                ? RUNTIME_PACKAGE_PREFIX + simpleName
+                : simpleName;
+    }
+
+    private Optional<Clients> clientSpec() {
+        return instance.setup().clients();
+    }
+
+    boolean isServerRole(Role role) {
+        return !instance.setup().isOutside(role.state().type());
+    }
+
+    private List<Role> serverRoles() {
+        return layout.roles().stream().filter(this::isServerRole).toList();
+    }
+
+    private static String roleName(Role role) {
+        return Names.decapitalized(role.state().name());
+    }
+
+    /// Finds the model bounds that set how many hosts a role has. Returns a map from the name
+    /// of each such bound to its role.
+    private Map<String, Role> hostCountBounds() {
+        var rolesByCountBound = new HashMap<String, Role>();
+        var boundsParameterName = layout.modelSource().setup().getParameter(0).getNameAsString();
+        for (var call : layout.modelSource().setup().findAll(MethodCallExpr.class)) {
+            if (call.getNameAsString().equals("hosts")
+                    && call.getArguments().size() == 3
+                    && call.getArgument(0) instanceof ClassExpr roleClassLiteral
+                    && call.getArgument(1) instanceof MethodCallExpr countAccessorCall
+                    && countAccessorCall
+                            .getScope()
+                            .filter(scope -> scope.toString().equals(boundsParameterName))
+                            .isPresent()) {
+                layout.roles().stream()
+                        .filter(role ->
+                                role.state().name().equals(roleClassLiteral.getTypeAsString()))
+                        .forEach(role ->
+                                rolesByCountBound.put(countAccessorCall.getNameAsString(), role));
+            }
+        }
+        return rolesByCountBound;
+    }
+
+    private List<BoundsType.Bound> settableBounds() {
+        var rolesByCountBound = hostCountBounds();
+        return layout.modelSource().model().bounds().configuration().stream()
+                .filter(bound -> !rolesByCountBound.containsKey(bound.name()))
+                .toList();
+    }
+
+    private String parametersFieldCode() {
+        var boundValues = layout.modelSource().model().bounds().values(instance.bounds());
+        var serverDefaults = layout.modelSource().model().bounds().running();
+        var defaultsText =
+                settableBounds().stream()
+                        .map(bound ->
+                                "\"%s=%s\""
+                                        .formatted(
+                                                bound.name(),
+                                                serverDefaults.containsKey(bound.name())
+                                                        ? serverDefaults.get(bound.name())
+                                                        : formatSetting(boundValues, bound.name())))
+                        .collect(Collectors.joining(", "));
+        return "private static final %s PARAMETERS = %s.of(%s);"
+                .formatted(
+                        typeNames.runtime("Parameters"),
+                        typeNames.runtime("Parameters"),
+                        defaultsText);
+    }
+
+    private static String formatSetting(Map<String, Object> boundValues, String boundName) {
+        return BoundsType.setting(Objects.requireNonNull(boundValues.get(boundName)));
+    }
+
+    private String metadataMethods() {
+        var network = instance.setup().network();
+        var isReliable = network == Network.UNORDERED || network == Network.ORDERED;
+        return """
+        @Override
+        public String protocol() {
+            return "%s";
+        }
+
+        @Override
+        public List<String> serverRoles() {
+            return List.of(%s);
+        }
+
+        @Override
+        public Map<String, String> parameters() {
+            return PARAMETERS.texts();
+        }
+
+        @Override
+        public boolean toleratesLoss() {
+            return %s;
+        }
+
+        @Override
+        public boolean ordered() {
+            return %s;
+        }\
+        """
+                .formatted(
+                        modelTitle,
+                        serverRoles().stream()
+                                .map(role -> "\"" + roleName(role) + "\"")
+                                .collect(Collectors.joining(", ")),
+                        !isReliable || instance.setup().handlesRetries(),
+                        network == Network.ORDERED || network == Network.ORDERED_LOSSY);
+    }
+
+    private static String keyValueSettingMethod(KeyValueService service) {
+        return """
+        @Override
+        public Optional<String> keyValueSetting() {
+            return Optional.of("%s");
+        }\
+        """
+                .formatted(service.when());
+    }
+
+    private String hostFactoryMethods() {
+        return """
+        @Override
+        public @Host@ start(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters) {
+            var at = local(self, hosts);
+            var bounds = bounds(hosts, parameters);
+            return switch (self.role()) {
+        @starts@
+                default -> throw new IllegalArgumentException("unknown role of host " + self);
+            };
+        }
+
+        @Override
+        public @Host@ restore(
+                @HostName@ self,
+                List<@HostName@> hosts,
+                Map<String, String> parameters,
+                byte[] state)
+                throws IOException {
+            return read(self, hosts, parameters, @ByteReader@.ofAny(state));
+        }
+
+        @Override
+        public @Host@ restoreSnapshot(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters, byte[] state) throws IOException {
+            return read(self, hosts, parameters, @ByteReader@.ofSnapshot(state));
+        }
+
+        private static @Host@ read(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters, @ByteReader@ from) throws IOException {
+            var at = local(self, hosts);
+            var bounds = bounds(hosts, parameters);
+            try {
+                return switch (self.role()) {
+        @restores@
+                    default -> throw new IllegalArgumentException("unknown role of host " + self);
+                };
+            } catch (@MalformedMessageException@ e) {
+                throw new IOException("cannot restore the state of " + self + ": " + e.getMessage(), e);
+            }
+        }
+
+        private static Local local(@HostName@ self, List<@HostName@> hosts) {
+            return new Local(id(self), hosts.stream().map(@Server@::id).toList());
+        }
+
+        private static @HostId@ id(@HostName@ name) {
+            return new @HostId@(name.role(), name.index());
+        }\
+        """
+                .replace("@starts@", Indent.allLines(8, constructorCases("at, bounds")))
+                .replace("@restores@", Indent.allLines(12, constructorCases("at, bounds, from")))
+                .replace("@Server@", className(layout))
+                .replace("@HostId@", typeNames.runtime("HostId"))
+                .replace("@ByteReader@", typeNames.runtime("ByteReader"))
+                .replace(
+                        "@MalformedMessageException@",
+                        typeNames.runtime("MalformedMessageException"))
+                .replace("@HostName@", runtimeClassName("HostName"))
+                .replace("@Host@", runtimeClassName("Host"));
+    }
+
+    private String constructorCases(String arguments) {
+        return serverRoles().stream()
+                .map(role ->
+                        "case \"%s\" -> new %s(%s);"
+                                .formatted(
+                                        roleName(role), HostAdapterFile.className(role), arguments))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String boundsMethodCode() {
+        var rolesByCountBound = hostCountBounds();
+        var boundValues = layout.modelSource().model().bounds().values(instance.bounds());
+        var arguments = new ArrayList<String>();
+        for (var bound : layout.modelSource().model().bounds().configuration()) {
+            var role = Optional.ofNullable(rolesByCountBound.get(bound.name()));
+            arguments.add(
+                    role.filter(this::isServerRole)
+                            .map(it ->
+                                    "%s.count(hosts, \"%s\")"
+                                            .formatted(parametersClassName(), roleName(it)))
+                            .or(() -> role.map(_ -> String.valueOf(boundValues.get(bound.name()))))
+                            .orElseGet(() -> readParameterExpression(bound)));
+        }
+        return """
+        private static %s bounds(List<%s> hosts, Map<String, String> parameters) {
+            var given = PARAMETERS.with(parameters);
+            return new %s(%s);
+        }\
+        """
+                .formatted(
+                        layout.modelSource().bounds(),
+                        runtimeClassName("HostName"),
+                        layout.modelSource().bounds(),
+                        String.join(", ", arguments));
+    }
+
+    private String parametersClassName() {
+        return typeNames.runtime("Parameters");
+    }
+
+    private String readParameterExpression(BoundsType.Bound bound) {
+        return "given.%s(\"%s\", %s)"
+                .formatted(bound.list() ? "list" : "one", bound.name(), parserExpression(bound));
+    }
+
+    private String parserExpression(BoundsType.Bound bound) {
+        var type = bound.element();
+        if (type == boolean.class || type == Boolean.class) {
+            return parametersClassName() + "::bool";
+        }
+        if (type == String.class) {
+            return "text -> text";
+        }
+        if (type.isEnum()) {
+            var name = layout.qualifiedName(type).orElseThrow();
+            return "%s.constant(%s.class)"
+                    .formatted(
+                            parametersClassName(),
+                            name.substring(layout.basePackage().length() + 1));
+        }
+        return type == int.class || type == Integer.class
+                ? "%s.int32(%s, %s)"
+                        .formatted(
+                                parametersClassName(),
+                                rangeLimitLiteral(bound.min()),
+                                rangeLimitLiteral(bound.max()))
+                : "%s.int64(%s, %s)"
+                        .formatted(
+                                parametersClassName(),
+                                rangeLimitLiteral(bound.min()),
+                                rangeLimitLiteral(bound.max()));
+    }
+
+    private static String rangeLimitLiteral(long value) {
+        if (value == Integer.MAX_VALUE || value == Integer.MIN_VALUE) {
+            return value > 0 ? "Integer.MAX_VALUE" : "Integer.MIN_VALUE";
+        }
+        if (value == Long.MAX_VALUE || value == Long.MIN_VALUE) {
+            return value > 0 ? "Long.MAX_VALUE" : "Long.MIN_VALUE";
+        }
+        return (int) value == value ? "" + value : value + "L";
+    }
+
+    private String sessionMethodCode() {
+        return clientSpec()
+                .map(this::sessionMethodCode)
+                .or(() -> instance.setup().programs().map(this::sessionMethodCode))
+                .orElseGet(() ->
+                        sessionMethodCode(
+                                "throw new UnsupportedOperationException(\"the protocol serves no"
+                                        + " clients\");"));
+    }
+
+    private String sessionMethodCode(Clients clientSpec) {
+        return sessionMethodCode(
+                        "return new %s(hosts, new %s());"
+                                .formatted(runtimeClassName("NumberedSession"), "Wording"))
+                + "\n\n"
+                + new ClientCodecText(layout, messageTypes, typeNames, clientSpec)
+                        .adapterClassCode(runtimeClassName("NumberedSession"));
+    }
+
+    private String sessionMethodCode(Programs clientPrograms) {
+        return sessionMethodCode(
+                """
+                var servers = hosts.stream().map(@Server@::id).toList();
+                    return new @ConversationSession@<>(
+                            new @Conversation@(id(self), servers),
+                        message -> @Codec@.encode(@Root@.class.cast(message)), @Codec@::decode);\
+                """
+                        .replace("@Server@", className(layout))
+                        .replace("@ConversationSession@", typeNames.runtime("ConversationSession"))
+                        .replace("@Root@", messageTypes.rootInterfaceName())
+                        .replace("@Conversation@", clientPrograms.conversation().getSimpleName())
+                        .replace("@Codec@", CodecFile.className(layout)));
+    }
+
+    private String sessionMethodCode(String methodBody) {
+        return """
+        @Override
+        public %s session(%s self, List<%s> hosts, Map<String, String> parameters) {
+            %s
+        }\
+        """
+                .formatted(
+                        runtimeClassName("ClientSession"),
+                        runtimeClassName("HostName"),
+                        runtimeClassName("HostName"),
+                        methodBody);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.ironwright.protocols.generator.steps;
+
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.Parameter;
+import com.github.javaparser.ast.expr.AnnotationExpr;
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.FieldAccessExpr;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.expr.MethodReferenceExpr;
+import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.ThisExpr;
+
+import dev.ironwright.protocols.generator.source.Edits;
+import dev.ironwright.protocols.generator.source.Indent;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Rewrites an action's expressions to use the host's fields: `self.epoch` becomes `epoch`.
+final class ExpressionRewriter implements Edits.Rule {
+
+    private final MethodScope scope;
+    private final HelperMethodRegistry helperMethods;
+    private final TypeNames typeNames;
+    private final Map<String, String> callReplacements;
+
+    ExpressionRewriter(MethodScope scope, HelperMethodRegistry helperMethods) {
+        this(scope, helperMethods, Map.of());
+    }
+
+    /// @param callReplacements replacements for specific calls, by source text
+    ExpressionRewriter(
+            MethodScope scope,
+            HelperMethodRegistry helperMethods,
+            Map<String, String> callReplacements) {
+        this.callReplacements = Map.copyOf(callReplacements);
+        this.scope = scope;
+        this.helperMethods = helperMethods;
+        this.typeNames = helperMethods.typeNames();
+    }
+
+    MethodScope scope() {
+        return scope;
+    }
+
+    HelperMethodRegistry helperMethods() {
+        return helperMethods;
+    }
+
+    /// Returns the rewritten source of the node, indented as if it began a line.
+    String rewrite(Node node) {
+        var sourceText = scope.declaringType().text();
+        return Indent.stripContinuationLines(
+                Edits.apply(sourceText, node, this), sourceText.indent(node));
+    }
+
+    /// Returns the rewritten arguments, separated by commas.
+    String rewriteArguments(List<? extends Expression> arguments) {
+        return String.join(", ", arguments.stream().map(this::rewrite).toList());
+    }
+
+    @Override
+    public Optional<String> replace(Node node) {
+        return switch (node) {
+            case AnnotationExpr _ -> typeNames.replace(node);
+            case FieldAccessExpr fieldAccess ->
+                    rewriteComponentAccess(fieldAccess).or(() -> typeNames.replace(node));
+            case MethodCallExpr call ->
+                    Optional.ofNullable(callReplacements.get(call.toString()))
+                            .or(() -> rewriteComponentAccess(call))
+                            .or(() -> rewriteCall(call));
+            case NameExpr name -> rewriteName(name).or(() -> typeNames.replace(node));
+            case ThisExpr _ when scope.isStateMethod() ->
+                    Optional.of(helperMethods.snapshotExpression(scope));
+            case MethodReferenceExpr reference when reference.getScope() instanceof ThisExpr ->
+                    Optional.of(helperMethods.rewriteReference(reference, this));
+            default -> typeNames.replace(node);
+        };
+    }
+
+    /// Rewrites an access to a record component of the state or the action, such as
+    /// `self.epoch()`, to the corresponding field or parameter in generated code.
+    private Optional<String> rewriteComponentAccess(Expression expression) {
+        var stateMemberName =
+                SyntaxPatterns.accessedMemberName(expression, scope.stateParameterName());
+        var thisMemberName = SyntaxPatterns.thisMemberName(expression);
+        var fieldName = scope.isStateMethod() ? thisMemberName : stateMemberName;
+        if (fieldName.isPresent() && helperMethods.isSimpleFieldRead(expression, fieldName.get())) {
+            return Optional.of(scope.fieldAccessText(fieldName.get()));
+        }
+        return thisMemberName
+                .filter(_ -> !scope.isStateMethod())
+                .flatMap(this::rewriteActionComponent);
+    }
+
+    /// Returns the generated expression for one of the action's record components: the host's
+    /// bounds field for the bounds, and a method parameter for any other component.
+    private Optional<String> rewriteActionComponent(String componentName) {
+        if (Optional.of(componentName).equals(scope.boundsComponentName())) {
+            return Optional.of(scope.fieldAccessText(scope.role().bounds()));
+        }
+        return Optional.of(componentName).filter(scope.actionParameterNames()::contains);
+    }
+
+    private Optional<String> rewriteName(NameExpr name) {
+        var identifier = name.getNameAsString();
+        if (SyntaxPatterns.isNameExpression(name, scope.stateParameterName())) {
+            return Optional.of(helperMethods.snapshotExpression(scope));
+        }
+        if (SyntaxPatterns.isNameExpression(name, scope.localParameterName())) {
+            return Optional.of(scope.fieldAccessText(scope.role().at()));
+        }
+        return SyntaxPatterns.isNameExpression(name, scope.boundsComponentName())
+                        && !scope.localVariableNames().contains(identifier)
+                ? rewriteActionComponent(identifier)
+                : Optional.empty();
+    }
+
+    private Optional<String> rewriteCall(MethodCallExpr call) {
+        var isCallOnThis = SyntaxPatterns.isCallOnThis(call);
+        if (call.getScope()
+                        .filter(receiver ->
+                                SyntaxPatterns.isNameExpression(
+                                        receiver, scope.stateParameterName()))
+                        .isPresent()
+                || isCallOnThis && scope.isStateMethod()) {
+            return helperMethods.rewriteStateCall(call, this);
+        }
+        if (isCallOnThis && SyntaxPatterns.isOutcomeFactory(call)) {
+            return Optional.of(rewriteOutcomeFactory(call));
+        }
+        return isCallOnThis ? helperMethods.rewriteActionCall(call, this) : Optional.empty();
+    }
+
+    /// Rewrites a call such as `skip(…)` to `Outcome.skip(…)`. This is needed when the call's
+    /// result is used as a value instead of being returned directly.
+    private String rewriteOutcomeFactory(MethodCallExpr call) {
+        var name = call.getNameAsString();
+        var typeArgument =
+                Stream.of("skip", "stay").anyMatch(name::equals)
+                        ? "<" + typeNames.state(scope.role()) + ">"
+                        : "";
+        return "Outcome.%s%s(%s)"
+                .formatted(typeArgument, name, rewriteArguments(call.getArguments()));
+    }
+
+    /// Returns a parameter's declaration, with the type names of the generated code.
+    String rewriteParameter(Parameter parameter) {
+        return rewrite(parameter);
+    }
+}

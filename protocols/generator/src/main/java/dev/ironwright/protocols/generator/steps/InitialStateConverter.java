@@ -1,0 +1,180 @@
+package dev.ironwright.protocols.generator.steps;
+
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.MethodDeclaration;
+import com.github.javaparser.ast.body.VariableDeclarator;
+import com.github.javaparser.ast.expr.ConditionalExpr;
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.ObjectCreationExpr;
+import com.github.javaparser.ast.stmt.BlockStmt;
+
+import dev.ironwright.protocols.generator.source.Indent;
+import dev.ironwright.protocols.generator.source.Nodes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Rewrites a returned initial state into statements that construct the generated host.
+final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
+
+    private final ExpressionRewriter rewriter;
+    private final MethodDeclaration setupMethod;
+    private final FactoryNames factoryNames;
+    private boolean appliesOutcome;
+    private boolean needsStateConstructor;
+
+    InitialStateConverter(
+            ExpressionRewriter rewriter, MethodDeclaration setupMethod, FactoryNames factoryNames) {
+        this.rewriter = rewriter;
+        this.setupMethod = setupMethod;
+        this.factoryNames = factoryNames;
+    }
+
+    /// The identifiers available in a generated host's factory method.
+    ///
+    /// @param hostArguments the constructor arguments that precede the state
+    /// @param outboxName the name of the outbox
+    record FactoryNames(List<String> hostArguments, String outboxName, String choiceExpression) {}
+
+    /// Returns whether any return statement applies an `Outcome` value.
+    boolean appliesOutcome() {
+        return appliesOutcome;
+    }
+
+    /// Returns the strategy for a method that returns a state instead of an outcome.
+    ReturnRewriter.ReturnConverter stateReturnConverter() {
+        return (stateExpression, branchExit, _) ->
+                returnHostInState(stateExpression, List.of(), branchExit);
+    }
+
+    /// Returns whether any return statement constructs the host from a state record.
+    boolean needsStateConstructor() {
+        return needsStateConstructor || appliesOutcome;
+    }
+
+    @Override
+    public List<String> toStatements(
+            Expression returnedValue, BranchExit branchExit, ReturnRewriter returnRewriter) {
+        var move = SyntaxPatterns.parseMove(returnedValue);
+        if (move.isPresent()) {
+            return returnHostInState(move.get().nextState(), move.get().sends(), branchExit);
+        }
+        if (SyntaxPatterns.isOutcomeFactory(returnedValue, "oneOf")
+                && ((MethodCallExpr) returnedValue).getArguments().size() == 2) {
+            return convertBinaryChoice((MethodCallExpr) returnedValue, branchExit, returnRewriter);
+        }
+        appliesOutcome = true;
+        rewriter.helperMethods().requireStateRecord();
+        var arguments = new ArrayList<>(factoryNames.hostArguments());
+        if (!arguments.contains(factoryNames.outboxName())) {
+            arguments.add(factoryNames.outboxName());
+        }
+        arguments.add(rewriter.rewrite(returnedValue));
+        arguments.add(factoryNames.choiceExpression());
+        return branchExit.statements("startOf(" + String.join(", ", arguments) + ")");
+    }
+
+    private List<String> convertBinaryChoice(
+            MethodCallExpr oneOfCall, BranchExit branchExit, ReturnRewriter returnRewriter) {
+        var lines = new ArrayList<String>();
+        var firstAlternative =
+                Indent.braced(returnRewriter.convertResult(oneOfCall.getArgument(0), branchExit));
+        lines.add(
+                "if (%s.among(2) == 0) %s"
+                        .formatted(factoryNames.choiceExpression(), firstAlternative));
+        lines.addAll(returnRewriter.convertResult(oneOfCall.getArgument(1), branchExit));
+        return lines;
+    }
+
+    /// Generates statements that send the messages and return a new host in the given state.
+    private List<String> returnHostInState(
+            Expression nextState, List<SyntaxPatterns.SendCall> sends, BranchExit branchExit) {
+        var stateExpression = SyntaxPatterns.stripParentheses(nextState);
+        return switch (stateExpression) {
+            case ConditionalExpr conditional -> convertConditional(conditional, sends, branchExit);
+            case NameExpr name when setupInitializerOf(name).isPresent() ->
+                    returnHostInState(setupInitializerOf(name).get(), sends, branchExit);
+            case ObjectCreationExpr creation when isStateCreation(creation) ->
+                    returnNewHost(
+                            rewriter.rewriteArguments(creation.getArguments()), sends, branchExit);
+            default -> returnNewHost(stateRecordArgument(stateExpression), sends, branchExit);
+        };
+    }
+
+    private List<String> convertConditional(
+            ConditionalExpr conditional,
+            List<SyntaxPatterns.SendCall> sends,
+            BranchExit branchExit) {
+        var lines = new ArrayList<String>();
+        var thenBranch =
+                Indent.braced(returnHostInState(conditional.getThenExpr(), sends, branchExit));
+        lines.add("if (%s) %s".formatted(rewriter.rewrite(conditional.getCondition()), thenBranch));
+        lines.addAll(returnHostInState(conditional.getElseExpr(), sends, branchExit));
+        return lines;
+    }
+
+    /// Returns the initializer of the local variable with this name in the model's `setupMethod`
+    /// method. Returns empty if there is none, or if an inner variable shadows it.
+    private Optional<Expression> setupInitializerOf(NameExpr name) {
+        if (rewriter.scope().localVariableNames().contains(name.getNameAsString())) {
+            return Optional.empty();
+        }
+        return setupMethod.findAll(VariableDeclarator.class).stream()
+                .filter(variable -> variable.getNameAsString().equals(name.getNameAsString()))
+                .filter(this::isDirectlyInSetup)
+                .findFirst()
+                .flatMap(VariableDeclarator::getInitializer);
+    }
+
+    private boolean isDirectlyInSetup(Node node) {
+        return SyntaxPatterns.findAncestor(node, BlockStmt.class)
+                .filter(block ->
+                        setupMethod.getBody().filter(body -> Nodes.same(body, block)).isPresent())
+                .isPresent();
+    }
+
+    private boolean isStateCreation(ObjectCreationExpr creation) {
+        var stateType = rewriter.scope().role().state();
+        return rewriter.scope().role().hasFields()
+                && SyntaxPatterns.hasSimpleName(creation.getType(), stateType.name())
+                && creation.getArguments().size() == stateType.components().size()
+                && Copies.of(stateType).isPresent();
+    }
+
+    /// Rewrites an expression for the initial state as an argument of the generated host's
+    /// constructor, and records that the host needs a constructor that takes a state record.
+    private String stateRecordArgument(Expression stateExpression) {
+        needsStateConstructor = true;
+        rewriter.helperMethods().requireStateRecord();
+        return rewriter.rewrite(stateExpression);
+    }
+
+    private List<String> returnNewHost(
+            String stateArguments, List<SyntaxPatterns.SendCall> sends, BranchExit branchExit) {
+        var role = rewriter.scope().role();
+        var constructorCall =
+                "new %s(%s)"
+                        .formatted(
+                                role.host(),
+                                stateArguments.isEmpty()
+                                        ? String.join(", ", factoryNames.hostArguments())
+                                        : String.join(", ", factoryNames.hostArguments())
+                                                + ", "
+                                                + stateArguments);
+        if (sends.isEmpty()) {
+            return branchExit.statements(constructorCall);
+        }
+        var lines = new ArrayList<String>();
+        for (var send : sends) {
+            var arguments = rewriter.rewriteArguments(List.of(send.recipient(), send.message()));
+            lines.add(
+                    "%s.%s(%s);"
+                            .formatted(factoryNames.outboxName(), send.methodName(), arguments));
+        }
+        lines.addAll(branchExit.statements(constructorCall));
+        return lines;
+    }
+}

@@ -1,0 +1,191 @@
+package dev.ironwright.protocols.generator.steps;
+
+import com.github.javaparser.ast.expr.ConditionalExpr;
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.ObjectCreationExpr;
+import com.github.javaparser.ast.expr.ThisExpr;
+
+import dev.ironwright.protocols.generator.source.Indent;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Converts a next-state expression into statements that update the host's fields.
+final class StateUpdateConverter {
+
+    private final ExpressionRewriter rewriter;
+    private final FieldReadAnalyzer fieldReads;
+    private final MethodScope scope;
+
+    StateUpdateConverter(ExpressionRewriter rewriter, FieldReadAnalyzer fieldReads) {
+        this.rewriter = rewriter;
+        this.fieldReads = fieldReads;
+        this.scope = rewriter.scope();
+    }
+
+    /// Generated statements and the fields that they may modify.
+    record FieldUpdates(List<String> lines, Set<String> modifiedFields) {
+
+        static final FieldUpdates NONE = new FieldUpdates(List.of(), Set.of());
+
+        boolean modifiesAny(Set<String> fieldNames) {
+            return !Collections.disjoint(modifiedFields, fieldNames);
+        }
+
+        FieldUpdates followedBy(FieldUpdates laterUpdates) {
+            var combinedLines = new ArrayList<>(lines);
+            combinedLines.addAll(laterUpdates.lines);
+            var combinedFields = new HashSet<>(modifiedFields);
+            combinedFields.addAll(laterUpdates.modifiedFields);
+            return new FieldUpdates(combinedLines, combinedFields);
+        }
+    }
+
+    FieldUpdates toFieldUpdates(Expression nextState) {
+        var stateExpression = SyntaxPatterns.stripParentheses(nextState);
+        if (isCurrentState(stateExpression)) {
+            return FieldUpdates.NONE;
+        }
+        if (!scope.role().hasFields()) {
+            var fieldAccess = scope.fieldAccessText(scope.role().whole());
+            return singleUpdate(
+                    fieldAccess + " = " + rewriter.rewrite(stateExpression) + ";",
+                    scope.role().fields());
+        }
+        return switch (stateExpression) {
+            case ConditionalExpr conditional -> convertConditional(conditional);
+            case ObjectCreationExpr creation ->
+                    toAssignments(creation).orElseGet(() -> replaceWholeState(stateExpression));
+            case NameExpr name
+                    when !scope.isStateMethod()
+                            && StateVariableInliner.inlinedValue(name).isPresent() ->
+                    toFieldUpdates(StateVariableInliner.inlinedValue(name).get());
+            case MethodCallExpr call ->
+                    toMutatorCalls(call).orElseGet(() -> replaceWholeState(stateExpression));
+            default -> replaceWholeState(stateExpression);
+        };
+    }
+
+    private boolean isCurrentState(Expression stateExpression) {
+        return scope.isStateMethod()
+                ? stateExpression instanceof ThisExpr
+                : SyntaxPatterns.isNameExpression(stateExpression, scope.stateParameterName());
+    }
+
+    private static FieldUpdates singleUpdate(String line, List<String> modifiedFields) {
+        return new FieldUpdates(List.of(line), Set.copyOf(modifiedFields));
+    }
+
+    private FieldUpdates replaceWholeState(Expression stateExpression) {
+        rewriter.helperMethods().requireStateRecord();
+        rewriter.helperMethods().currentEffects().replacesState = true;
+        return singleUpdate(
+                "become(" + rewriter.rewrite(stateExpression) + ");", scope.role().fields());
+    }
+
+    private FieldUpdates convertConditional(ConditionalExpr conditional) {
+        var thenUpdates = toFieldUpdates(conditional.getThenExpr());
+        var elseUpdates = toFieldUpdates(conditional.getElseExpr());
+        var condition = rewriter.rewrite(conditional.getCondition());
+        var ifStatement =
+                thenUpdates.lines().isEmpty()
+                        ? "if (!(%s)) %s".formatted(condition, Indent.braced(elseUpdates.lines()))
+                        : "if (%s) %s".formatted(condition, Indent.braced(thenUpdates.lines()))
+                                + (elseUpdates.lines().isEmpty()
+                                        ? ""
+                                        : " else " + Indent.braced(elseUpdates.lines()));
+        return new FieldUpdates(
+                List.of(ifStatement), thenUpdates.followedBy(elseUpdates).modifiedFields());
+    }
+
+    /// Converts a constructor call such as `new Acceptor(ballot, self.vote)` to assignments
+    /// of the fields that change.
+    private Optional<FieldUpdates> toAssignments(ObjectCreationExpr creation) {
+        var components = scope.role().state().components();
+        if (!SyntaxPatterns.hasSimpleName(creation.getType(), scope.role().state().name())
+                || creation.getArguments().size() != components.size()) {
+            return Optional.empty();
+        }
+        return Copies.of(scope.role().state())
+                .map(defensiveCopies -> toAssignments(creation, defensiveCopies));
+    }
+
+    private FieldUpdates toAssignments(ObjectCreationExpr creation, Copies defensiveCopies) {
+        var fieldAssignments = new ArrayList<AssignmentSequencer.Assignment>();
+        var modifiedFields = new HashSet<String>();
+        for (int i = 0; i < creation.getArguments().size(); i++) {
+            var component = scope.role().state().components().get(i);
+            var componentName = component.getNameAsString();
+            var argument = creation.getArgument(i);
+            var valueText = rewriter.rewrite(argument);
+            if (!isUnchangedField(argument, valueText, componentName)) {
+                var typeText = rewriter.helperMethods().stateTypeText(component.getType());
+                var copiedValue = defensiveCopies.of(componentName, valueText);
+                var fieldAccess = scope.fieldAccessText(componentName);
+                fieldAssignments.add(
+                        new AssignmentSequencer.Assignment(
+                                componentName,
+                                fieldAccess,
+                                typeText,
+                                copiedValue,
+                                fieldReads.fieldsReadBy(argument)));
+                modifiedFields.add(componentName);
+            }
+        }
+        rewriter.helperMethods().currentEffects().assignedFields.addAll(modifiedFields);
+        return new FieldUpdates(
+                AssignmentSequencer.toSequentialStatements(fieldAssignments), modifiedFields);
+    }
+
+    private boolean isUnchangedField(Expression argument, String valueText, String fieldName) {
+        return valueText.equals(scope.fieldAccessText(fieldName))
+                && fieldReads.fieldsReadBy(argument).equals(Set.of(fieldName));
+    }
+
+    /// Converts a call that returns the next state, such as `self.in(PUT)`, to a call of the
+    /// generated method that updates the host's fields in place. Returns empty if that is not
+    /// possible.
+    private Optional<FieldUpdates> toMutatorCalls(MethodCallExpr call) {
+        var receiverUpdates = receiverUpdates(call);
+        var mutator = rewriter.helperMethods().mutatorFor(call, scope);
+        if (receiverUpdates.isEmpty()
+                || mutator.isEmpty()
+                || receiverUpdates.get().modifiesAny(fieldsReadByArguments(call))) {
+            return Optional.empty();
+        }
+        var callStatement =
+                mutator.get().callText(rewriter.rewriteArguments(call.getArguments())) + ";";
+        return Optional.of(
+                receiverUpdates
+                        .get()
+                        .followedBy(
+                                new FieldUpdates(
+                                        List.of(callStatement), mutator.get().modifiedFields())));
+    }
+
+    private Optional<FieldUpdates> receiverUpdates(MethodCallExpr call) {
+        if (call.getScope().isEmpty()) {
+            return scope.isStateMethod() ? Optional.of(FieldUpdates.NONE) : Optional.empty();
+        }
+        var receiver = SyntaxPatterns.stripParentheses(call.getScope().get());
+        if (isCurrentState(receiver)) {
+            return Optional.of(FieldUpdates.NONE);
+        }
+        return receiver instanceof MethodCallExpr receiverCall
+                ? toMutatorCalls(receiverCall)
+                : Optional.empty();
+    }
+
+    private Set<String> fieldsReadByArguments(MethodCallExpr call) {
+        var readFields = new HashSet<String>();
+        call.getArguments()
+                .forEach(argument -> readFields.addAll(fieldReads.fieldsReadBy(argument)));
+        return readFields;
+    }
+}

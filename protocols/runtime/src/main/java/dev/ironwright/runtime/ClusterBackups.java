@@ -1,0 +1,265 @@
+package dev.ironwright.runtime;
+
+import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.HostSnapshot;
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.UpgradeCheck;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/// Backs up a cluster, and creates data directories from a backup or from the other servers.
+record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
+
+    /// Writes a backup, in which unreachable servers are rebuilt from the others.
+    void backup(AdminClient adminClient, Path file) throws IOException, InterruptedException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IllegalArgumentException(file + " already exists. Choose another name.");
+        }
+        var absentServers = adminClient.errorsByUnreachableServer.keySet();
+        if (adminClient.statusByServer.isEmpty()
+                || !absentServers.stream().allMatch(this::isReplicated)) {
+            throw new IOException(
+                    "the backup would be incomplete. Start these servers: "
+                            + String.join("; ", adminClient.errorsByUnreachableServer.values()));
+        }
+        var images =
+                withRebuiltImages(
+                        adminClient.captureServerImages(Map.of()), newIncarnations(absentServers));
+        // Restores of different backups differ even if they use the same token.
+        assignIncarnations(images, List.copyOf(newIncarnations(configuration.servers()).values()));
+        BackupFile.write(file, images);
+    }
+
+    private static void assignIncarnations(List<ServerImage> images, List<Long> incarnations)
+            throws IOException {
+        for (int i = 0; i < images.size(); i++) {
+            images.set(i, images.get(i).withIncarnations(i, incarnations));
+        }
+    }
+
+    /// Creates directories whose cluster identity depends on the backup and the token, so that
+    /// they cannot mix with the original servers or with those of another restore.
+    void restore(Path file, List<HostName> servers, String restoreToken) throws IOException {
+        requireEmptyDirectories(servers);
+        var images = new ArrayList<>(BackupFile.read(file));
+        images.replaceAll(image -> image.withProperty("cluster", configuration.name()));
+        checkCompatible(configuration.servers().getFirst(), images.getFirst());
+        assignIncarnations(
+                images,
+                images.stream()
+                        .map(image ->
+                                (image.incarnation() + " " + restoreToken)
+                                        .getBytes(StandardCharsets.UTF_8))
+                        .map(seedBytes ->
+                                UUID.nameUUIDFromBytes(seedBytes).getLeastSignificantBits())
+                        .toList());
+        installImages(images, servers);
+    }
+
+    void replaceLostServers(AdminClient adminClient, List<HostName> lostServers)
+            throws IOException, InterruptedException {
+        for (var server : lostServers) {
+            if (!isReplicated(server)) {
+                throw new IllegalArgumentException(
+                        hostCode.protocol()
+                                + " is not replicated, so a server cannot be rebuilt. Restore all"
+                                + " servers from a backup.");
+            }
+            if (adminClient.statusByServer.containsKey(server)) {
+                throw new IllegalArgumentException(server + " is running. Stop it first.");
+            }
+        }
+        requireEmptyDirectories(lostServers);
+        for (var unreachableEntry : adminClient.errorsByUnreachableServer.entrySet()) {
+            if (!lostServers.contains(unreachableEntry.getKey())) {
+                throw new IOException(
+                        unreachableEntry.getValue()
+                                + ". A replacement needs all other servers. Start that one, or"
+                                + " replace it in the same command.");
+            }
+        }
+        var incarnations = newIncarnations(lostServers);
+        // Fencing cannot be undone, so find out first whether the servers can be rebuilt.
+        var _ = withRebuiltImages(adminClient.captureServerImages(Map.of()), incarnations);
+        installImages(
+                withRebuiltImages(adminClient.captureServerImages(incarnations), incarnations),
+                lostServers);
+    }
+
+    /// Returns whether a lost server can be rebuilt from the other servers. That is impossible
+    /// with exactly-once client sessions, because each session is stored on only one server.
+    private boolean isReplicated(HostName server) {
+        return hostCode.toleratesDuplicates()
+                && hostSetup(server).start().replicaView().isPresent();
+    }
+
+    /// Returns a backup image for every server, in configuration order. The images of lost
+    /// servers are rebuilt from those of the surviving servers.
+    private List<ServerImage> withRebuiltImages(
+            Map<HostName, ServerImage> capturedImages, Map<HostName, Long> lostServerIncarnations)
+            throws IOException {
+        if (lostServerIncarnations.isEmpty()) {
+            return new ArrayList<>(capturedImages.values());
+        }
+        if (capturedImages.isEmpty()) {
+            throw tooFewSurvivorsError();
+        }
+        var survivorViews = new LinkedHashMap<HostName, ReplicaView>();
+        var incarnations = new HashMap<>(lostServerIncarnations);
+        var images = new HashMap<HostName, ServerImage>();
+        long timeMillis = 0;
+        for (var imageEntry : capturedImages.entrySet()) {
+            var image = imageEntry.getValue();
+            var host = restoreHost(imageEntry.getKey(), image);
+            lostServerIncarnations.forEach((lostServer, incarnation) ->
+                    host.fencePeer(Objects.requireNonNull(host.peer(lostServer)), incarnation));
+            host.host
+                    .replicaView()
+                    .ifPresent(replicaView -> survivorViews.put(imageEntry.getKey(), replicaView));
+            incarnations.put(imageEntry.getKey(), image.incarnation());
+            images.put(
+                    imageEntry.getKey(),
+                    new ServerImage(
+                            image.incarnation(),
+                            image.properties(),
+                            Snapshots.callWithLargeStack(host.captureSnapshot()::get)));
+            timeMillis = Math.max(timeMillis, host.timeMillis);
+        }
+        var allServers = configuration.servers();
+        var newestBaselineImage =
+                capturedImages.values().stream()
+                        .max(
+                                Comparator.comparing(
+                                        image -> image.property(UpgradeCheck.BASELINE_DIGEST_KEY)))
+                        .orElseThrow();
+        for (var server : lostServerIncarnations.keySet()) {
+            var properties = hostSetup(server).identityInCluster(configuration.name());
+            properties.put(
+                    UpgradeCheck.BASELINE_DIGEST_KEY,
+                    newestBaselineImage.property(UpgradeCheck.BASELINE_DIGEST_KEY));
+            var image =
+                    new ServerImage(
+                            0, properties, rebuildSnapshot(server, survivorViews, timeMillis));
+            images.put(
+                    server,
+                    image.withIncarnations(
+                            allServers.indexOf(server),
+                            allServers.stream().map(incarnations::get).toList()));
+        }
+        return new ArrayList<>(allServers.stream().map(images::get).toList());
+    }
+
+    private byte[] rebuildSnapshot(
+            HostName server, Map<HostName, ReplicaView> survivorViews, long timeMillis)
+            throws IOException {
+        var setup = hostSetup(server);
+        var state =
+                Snapshots.callWithLargeStack(() ->
+                                setup.start().replicaView().orElseThrow().rebuild(survivorViews))
+                        .orElseThrow(ClusterBackups::tooFewSurvivorsError);
+        var peerLinkStates =
+                Collections.nCopies(
+                        setup.hosts().size(), new HostSnapshot.PeerState(0, 0, 0, 1, List.of()));
+        return Snapshots.encodeAndVerify(
+                new HostSnapshot(
+                                timeMillis,
+                                0,
+                                setup.restore(state).state(),
+                                List.of(),
+                                peerLinkStates)
+                        ::encode,
+                setup);
+    }
+
+    private static IOException tooFewSurvivorsError() {
+        return new IOException(
+                "the reachable servers may lack acknowledged writes. Start a majority of the"
+                        + " members, or restore all servers from a backup.");
+    }
+
+    private DurableHost restoreHost(HostName server, ServerImage image) throws IOException {
+        if (!image.property(UpgradeCheck.CODE_DIGEST_KEY).equals(hostCode.codeDigest())) {
+            throw new IllegalArgumentException(
+                    server
+                            + " runs other code than this command. Use the servers' jar, or the"
+                            + " same model and --app.");
+        }
+        checkCompatible(server, image);
+        var host = new DurableHost(hostSetup(server));
+        host.journalReplayer().snapshot(image.encodedSnapshot());
+        return host;
+    }
+
+    private void checkCompatible(HostName server, ServerImage image) throws IOException {
+        var expectedProperties = hostSetup(server).identityInCluster(configuration.name());
+        for (var propertyName : List.of("protocol", "servers", "format")) {
+            if (!image.property(propertyName).equals(expectedProperties.get(propertyName))) {
+                throw new IllegalArgumentException(
+                        "the data has %s %s, not %s. Use a matching configuration."
+                                .formatted(
+                                        propertyName,
+                                        image.property(propertyName),
+                                        expectedProperties.get(propertyName)));
+            }
+        }
+        new UpgradeCheck(hostSetup(server), image.properties(), expectedProperties, false)
+                .rejectUnsafeChanges();
+    }
+
+    private void requireEmptyDirectories(List<HostName> servers) throws IOException {
+        for (var server : servers) {
+            if (DiskJournal.exists(dataDirectory(server))) {
+                throw new IllegalArgumentException(
+                        dataDirectory(server) + " contains data. Move it aside first.");
+            }
+        }
+    }
+
+    private void installImages(List<ServerImage> images, List<HostName> servers)
+            throws IOException {
+        for (var server : servers) {
+            var image = images.get(configuration.servers().indexOf(server));
+            DiskJournal.install(
+                    dataDirectory(server),
+                    image.incarnation(),
+                    image.properties(),
+                    image.encodedSnapshot());
+        }
+    }
+
+    Path dataDirectory(HostName server) {
+        return configuration
+                .data()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the configuration has no data directory. Add data = DIRECTORY."))
+                .resolve(server.toString());
+    }
+
+    private HostSetup hostSetup(HostName server) {
+        return new HostSetup(hostCode, server, configuration.servers(), configuration.parameters());
+    }
+
+    private static Map<HostName, Long> newIncarnations(Collection<HostName> servers) {
+        var random = new SecureRandom();
+        var incarnations = new LinkedHashMap<HostName, Long>();
+        servers.forEach(server -> incarnations.put(server, random.nextLong() | 1));
+        return incarnations;
+    }
+}

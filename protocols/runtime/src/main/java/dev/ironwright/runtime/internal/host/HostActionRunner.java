@@ -1,0 +1,142 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.Counters;
+import dev.ironwright.runtime.Counters.Count;
+import dev.ironwright.runtime.Host.Reception;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.HostStoppedException;
+import dev.ironwright.runtime.LoopOptions;
+
+import java.util.HashSet;
+
+/// Runs a host until it is idle: delivers self-addressed messages, runs enabled actions and
+/// retries deferred packets.
+public final class HostActionRunner {
+
+    /// Limits the rounds per turn, so that an always-enabled action cannot starve I/O.
+    private static final int MAX_ROUNDS = 64;
+
+    /// After this many consecutive turns hit the round limit, turns run at the idle rate.
+    private static final int MAX_BUSY_TURNS = 100;
+
+    /// The limits on deferred packets if the protocol tolerates loss.
+    private static final int MAX_DEFERRED_PACKETS = 1000;
+
+    private static final long MAX_DEFERRED_BYTES = 4L << 20;
+
+    private final DurableHost host;
+    private final HostCode hostCode;
+    private final LoopOptions options;
+    private final Counters counters;
+    private int consecutiveBusyTurns;
+
+    public HostActionRunner(
+            DurableHost host, HostCode hostCode, LoopOptions options, Counters counters) {
+        this.host = host;
+        this.hostCode = hostCode;
+        this.options = options;
+        this.counters = counters;
+    }
+
+    /// Runs rounds until the host is idle or the round limit is reached.
+    ///
+    /// @param stateChanged whether packets were delivered earlier in this turn
+    /// @return true if another turn should follow immediately
+    public boolean runUntilIdle(boolean stateChanged) {
+        boolean hasStateChanged = host.routeOutput() || stateChanged;
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            boolean madeProgress = receiveFromSelf();
+            madeProgress |= host.runActionRound();
+            madeProgress |= host.routeOutput();
+            madeProgress |= retryDeferred(hasStateChanged || madeProgress);
+            if (!madeProgress) {
+                consecutiveBusyTurns = 0;
+                return false;
+            }
+            hasStateChanged = false;
+        }
+        host.routeOutput(); // A frame accounts for all messages of its steps.
+        consecutiveBusyTurns++;
+        return !host.selfPeer().outbox.isEmpty() || consecutiveBusyTurns < MAX_BUSY_TURNS;
+    }
+
+    private boolean receiveFromSelf() {
+        var selfOutbox = host.selfPeer().outbox;
+        long endSequence =
+                Math.min(
+                        selfOutbox.endSequence(),
+                        selfOutbox.firstSequence() + options.packetsPerTurn());
+        boolean consumedAnyPacket = false;
+        while (selfOutbox.firstSequence() < endSequence) {
+            consumedAnyPacket |= host.receiveFromSelf() == Reception.TAKEN;
+        }
+        return consumedAnyPacket;
+    }
+
+    private boolean retryDeferred(boolean stateChanged) {
+        var deferredPackets = host.deferredPackets;
+        var duePackets = deferredPackets.duePackets(stateChanged, host.timeMillis);
+        if (duePackets.isEmpty()) {
+            return false;
+        }
+        boolean consumedAnyPacket = false;
+        var blockedSenders = new HashSet<HostName>();
+        for (var packet : hostCode.ordered() ? deferredPackets.allPackets() : duePackets) {
+            if (blockedSenders.contains(packet.source)) {
+                continue;
+            }
+            int deferredIndex = deferredPackets.indexOf(packet);
+            switch (host.retryDeferred(deferredIndex)) {
+                case TAKEN -> consumedAnyPacket = true;
+                case MALFORMED -> counters.add(Count.MALFORMED);
+                case SKIPPED -> {
+                    if (hostCode.ordered()) {
+                        blockedSenders.add(packet.source);
+                    }
+                    if (hostCode.toleratesLoss() && packet.isStale()) {
+                        dropDeferred(deferredIndex);
+                    }
+                }
+            }
+        }
+        enforceDeferredLimits();
+        return consumedAnyPacket;
+    }
+
+    private void dropDeferred(int deferredIndex) {
+        host.dropDeferred(deferredIndex);
+        counters.add(Count.SKIPPED_FORGOTTEN);
+    }
+
+    private void enforceDeferredLimits() {
+        var deferredPackets = host.deferredPackets;
+        if (!hostCode.toleratesLoss()) {
+            // A client retransmits a packet that it still needs.
+            for (int i = 0;
+                    i < deferredPackets.size()
+                            && deferredPackets.totalBytes() > options.bytesPerPeer(); ) {
+                if (host.peer(deferredPackets.get(i).source) == null) {
+                    dropDeferred(i);
+                } else {
+                    i++;
+                }
+            }
+            if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
+                throw new HostStoppedException(
+                        ("no action accepts %d queued packets, whose %d bytes exceed the limit of"
+                             + " %d. The protocol does not tolerate loss, so add an action that"
+                             + " consumes them.")
+                                .formatted(
+                                        deferredPackets.size(),
+                                        deferredPackets.totalBytes(),
+                                        options.bytesPerPeer()));
+            }
+            return;
+        }
+        while (deferredPackets.size() > MAX_DEFERRED_PACKETS
+                || deferredPackets.totalBytes() > MAX_DEFERRED_BYTES) {
+            dropDeferred(0);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The contents of a server's snapshot, encoded with [ByteWriter]:
+///
+/// ```
+/// time of the last change · count of messages sent to servers · host state
+/// count of deferred packets · for each: role, index, message
+/// for each server, in configuration order:
+///     incarnation · last number received · last number acknowledged
+///     number of the first queued message · count · messages
+/// ```
+public record HostSnapshot(
+        long timeMillis,
+        long sentMessageCount,
+        Supplier<byte[]> encodedHostState,
+        List<Host.Sent> deferredPackets,
+        List<PeerState> peerStates) {
+
+    /// The saved sequence numbers and unacknowledged messages for one peer.
+    public record PeerState(
+            long incarnation,
+            long lastReceivedSequence,
+            long lastAckedSequence,
+            long firstQueuedSequence,
+            List<byte[]> queuedMessages) {}
+
+    static Supplier<byte[]> capture(DurableHost durableHost) {
+        var deferredPackets = new ArrayList<Host.Sent>(durableHost.deferredPackets.size());
+        for (int i = 0; i < durableHost.deferredPackets.size(); i++) {
+            var packet = durableHost.deferredPackets.get(i);
+            deferredPackets.add(new Host.Sent(packet.source, packet.message));
+        }
+        var peerStates = durableHost.peers().stream().map(HostSnapshot::peerStateOf).toList();
+        return new HostSnapshot(
+                        durableHost.journalBuffer().lastRecordMillis(),
+                        durableHost.sentMessageCount,
+                        durableHost.host.state(),
+                        deferredPackets,
+                        peerStates)
+                ::encode;
+    }
+
+    private static PeerState peerStateOf(Peer peer) {
+        return new PeerState(
+                peer.incarnation,
+                peer.lastReceivedSequence,
+                peer.lastAckedSequence,
+                peer.outbox.firstSequence(),
+                peer.outbox.messages());
+    }
+
+    public byte[] encode() {
+        var writer = new ByteWriter(1 << 16);
+        writer.putVarLong(timeMillis).putVarLong(sentMessageCount).putBytes(encodedHostState.get());
+        writer.putVarLong(deferredPackets.size());
+        for (var packet : deferredPackets) {
+            writer.putHostName(packet.to()).putBytes(packet.message());
+        }
+        for (var peerState : peerStates) {
+            writer.putLong(peerState.incarnation)
+                    .putVarLong(peerState.lastReceivedSequence)
+                    .putVarLong(peerState.lastAckedSequence);
+            writer.putVarLong(peerState.firstQueuedSequence)
+                    .putVarLong(peerState.queuedMessages.size());
+            peerState.queuedMessages.forEach(writer::putBytes);
+        }
+        return writer.finish();
+    }
+
+    /// Splits a snapshot into its parts without decoding the model's state.
+    public static HostSnapshot parse(byte[] snapshot, int serverCount) throws IOException {
+        var in = new ByteReader(ByteBuffer.wrap(snapshot));
+        long timeMillis = in.readVarLong();
+        long sentMessageCount = in.readVarLong();
+        var encodedHostState = in.readBytes();
+        var deferredPackets = new ArrayList<Host.Sent>();
+        for (int remainingCount = in.readVarInt(); remainingCount > 0; remainingCount--) {
+            deferredPackets.add(new Host.Sent(in.readHostName(), in.readBytes()));
+        }
+        var peerStates = new ArrayList<PeerState>();
+        while (peerStates.size() < serverCount) {
+            var queuedMessages = new ArrayList<byte[]>();
+            peerStates.add(
+                    new PeerState(
+                            in.readLong(),
+                            in.readVarLong(),
+                            in.readVarLong(),
+                            in.readVarLong(),
+                            queuedMessages));
+            for (int remainingCount = in.readVarInt(); remainingCount > 0; remainingCount--) {
+                queuedMessages.add(in.readBytes());
+            }
+        }
+        return new HostSnapshot(
+                timeMillis, sentMessageCount, () -> encodedHostState, deferredPackets, peerStates);
+    }
+
+    static void restoreInto(byte[] snapshot, DurableHost durableHost, HostSetup setup)
+            throws IOException {
+        var parsedSnapshot = parse(snapshot, durableHost.peers().size());
+        durableHost.timeMillis = parsedSnapshot.timeMillis;
+        durableHost.sentMessageCount = parsedSnapshot.sentMessageCount;
+        durableHost.host = setup.restore(parsedSnapshot.encodedHostState.get());
+        parsedSnapshot.deferredPackets.forEach(packet ->
+                durableHost.deferredPackets.add(
+                        packet.to(), packet.message(), durableHost.timeMillis));
+        for (var peer : durableHost.peers()) {
+            var peerState = parsedSnapshot.peerStates.get(peer.serverIndex);
+            peer.incarnation = peerState.incarnation;
+            peer.lastReceivedSequence = peerState.lastReceivedSequence;
+            peer.lastAckedSequence = peerState.lastAckedSequence;
+            peer.outbox.restore(peerState.firstQueuedSequence, peerState.queuedMessages);
+        }
+    }
+}

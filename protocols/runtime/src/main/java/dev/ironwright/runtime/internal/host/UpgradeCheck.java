@@ -1,0 +1,148 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostSetup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Decides whether a data directory can be opened with the current code and parameters.
+///
+/// @param storedProperties the properties under which the journal was written
+/// @param currentProperties the properties of this process
+/// @param isForced whether the operator has disabled the checks for this start
+public record UpgradeCheck(
+        HostSetup setup,
+        Map<String, String> storedProperties,
+        Map<String, String> currentProperties,
+        boolean isForced) {
+
+    public static final String CODE_DIGEST_KEY = "code";
+    public static final String PARAMETER_KEY_PREFIX = "parameter ";
+
+    /// The digest of the replicated state machine when the code last changed.
+    public static final String BASELINE_DIGEST_KEY = "upgrade state";
+
+    private static final String PREVIOUS_CODE_DIGEST_KEY = "upgrade previous code";
+    private static final String PREVIOUS_BASELINE_KEY = "upgrade previous state";
+
+    /// Rejects changes that are unsafe even after a clean shutdown.
+    public void rejectUnsafeChanges() throws IOException {
+        for (var storedProperty : storedProperties.entrySet()) {
+            var currentValue =
+                    currentProperties.getOrDefault(
+                            storedProperty.getKey(), storedProperty.getValue());
+            if (!isForced && !currentValue.equals(storedProperty.getValue())) {
+                rejectUnsafeChange(
+                        storedProperty.getKey(), storedProperty.getValue(), currentValue);
+            }
+        }
+    }
+
+    private void rejectUnsafeChange(String propertyKey, String storedValue, String currentValue)
+            throws IOException {
+        if (propertyKey.equals("cluster")) {
+            throw new IOException(
+                    "the data directory belongs to cluster %s, not %s. Start %s with its own directory."
+                            .formatted(storedValue, currentValue, setup.self()));
+        }
+        var tuningParameters = new TreeSet<>(setup.code().tuningParameters());
+        if (propertyKey.startsWith(PARAMETER_KEY_PREFIX)
+                && !tuningParameters.contains(
+                        propertyKey.substring(PARAMETER_KEY_PREFIX.length()))) {
+            throw new IOException(
+                    "%s is %s, but the data directory was written with %s. Restore that value. Only parameters marked @Tuning can change: %s"
+                            .formatted(propertyKey, currentValue, storedValue, tuningParameters));
+        }
+        if (propertyKey.startsWith(StoredTypeLayouts.TYPE_KEY_PREFIX)
+                && !currentValue.startsWith(storedValue)) {
+            throw new IOException(
+                    "stored %s has changed from %s to %s. Restore its declaration, and append a new case or state component instead."
+                            .formatted(propertyKey, storedValue, currentValue));
+        }
+    }
+
+    /// Returns whether the data directory was written by different protocol code than this
+    /// process runs. Returns false if the directory has no code digest, as in early releases.
+    private boolean hasCodeChanged() {
+        return storedProperties.containsKey(CODE_DIGEST_KEY)
+                && !Objects.equals(
+                        storedProperties.get(CODE_DIGEST_KEY),
+                        currentProperties.get(CODE_DIGEST_KEY));
+    }
+
+    /// Rejects replaying a journal through code that did not write it.
+    void checkReplayAllowed() throws IOException {
+        if (hasCodeChanged() && !isForced) {
+            throw new IOException(
+                    "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade."
+                            .formatted(
+                                    currentProperties.get(CODE_DIGEST_KEY),
+                                    storedProperties.get(CODE_DIGEST_KEY),
+                                    setup.self()));
+        }
+    }
+
+    /// Returns the flag that makes generated hash collections iterate in hash order, if the journal
+    /// was written by a release without code digests, which used that order.
+    @SuppressWarnings("unchecked")
+    Optional<ScopedValue<Boolean>> legacyHashOrderFlag() {
+        if (storedProperties.isEmpty() || storedProperties.containsKey(CODE_DIGEST_KEY)) {
+            return Optional.empty();
+        }
+        var generatedClass = setup.code().getClass();
+        try {
+            var valueOrderClass =
+                    Class.forName(
+                            generatedClass.getPackageName() + ".runtime.ValueOrder",
+                            true,
+                            generatedClass.getClassLoader());
+            return Optional.of(
+                    (ScopedValue<Boolean>) valueOrderClass.getField("HASH_ORDER").get(null));
+        } catch (ReflectiveOperationException _) {
+            return Optional.empty(); // The model uses no hash collections.
+        }
+    }
+
+    /// Returns the setup that wrote the journal.
+    HostSetup previousSetup() {
+        var parameters = setup.allParameters();
+        parameters.putAll(setup.code().parameters());
+        parameters.putAll(setup.code().legacyParameters());
+        parameters.replaceAll(
+                (name, value) -> storedProperties.getOrDefault(PARAMETER_KEY_PREFIX + name, value));
+        return new HostSetup(setup.code(), setup.self(), setup.hosts(), parameters);
+    }
+
+    /// Returns the properties to store for the recovered host.
+    Map<String, String> propertiesToStore(Host host) {
+        var newProperties = new TreeMap<>(currentProperties);
+        if (isForced) {
+            return newProperties;
+        }
+        if (!hasCodeChanged()) {
+            storedProperties.forEach(newProperties::putIfAbsent);
+            return newProperties;
+        }
+        var stateDigest = host.stateMachine().map(CodeDigest::hash).orElse("");
+        var baselineDigest = storedProperties.getOrDefault(BASELINE_DIGEST_KEY, "");
+        if (stateDigest.equals(baselineDigest)
+                && Objects.equals(
+                        storedProperties.get(PREVIOUS_CODE_DIGEST_KEY),
+                        currentProperties.get(CODE_DIGEST_KEY))) {
+            // The upgrade is rolled back before it has changed the state.
+            newProperties.put(
+                    BASELINE_DIGEST_KEY, storedProperties.getOrDefault(PREVIOUS_BASELINE_KEY, ""));
+        } else {
+            newProperties.put(BASELINE_DIGEST_KEY, stateDigest);
+            newProperties.put(
+                    PREVIOUS_CODE_DIGEST_KEY, storedProperties.getOrDefault(CODE_DIGEST_KEY, ""));
+            newProperties.put(PREVIOUS_BASELINE_KEY, baselineDigest);
+        }
+        return newProperties;
+    }
+}

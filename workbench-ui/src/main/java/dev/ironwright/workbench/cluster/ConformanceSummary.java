@@ -1,0 +1,71 @@
+package dev.ironwright.workbench.cluster;
+
+import dev.ironwright.invariants.conform.ConformanceResult;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.workbench.services.ConformanceProgress;
+
+import java.util.Optional;
+
+/// Formats the status of the conformance check of a running cluster.
+final class ConformanceSummary {
+
+    private ConformanceSummary() {}
+
+    static String describe(Optional<ConformanceProgress> conformance) {
+        if (conformance.isEmpty()) {
+            return "Conformance checking begins when all servers have started.";
+        }
+        var progress = conformance.get();
+        return progress.failure()
+                .map(failure -> describeFailure(progress, failure))
+                .orElseGet(() -> describeConformance(progress));
+    }
+
+    private static String describeFailure(ConformanceProgress progress, ConformanceResult result) {
+        return switch (result) {
+            case ConformanceResult.Conforms _ -> describeConformance(progress);
+            case ConformanceResult.StepMismatch(var _, var logLocation, var difference, var _) ->
+                    "After %,d steps, a server diverges from the model: %s%n%s"
+                            .formatted(progress.checkedStepCount(), difference, logLocation);
+            case ConformanceResult.ClaimViolated(
+                            var _,
+                            var logLocation,
+                            var violation,
+                            var steps) ->
+                    "After %,d steps, a claim is violated: %s%n%s"
+                            .formatted(
+                                    progress.checkedStepCount(),
+                                    CallFormatter.of(steps.instanceWithClients())
+                                            .formatCall(violation.tuple()),
+                                    logLocation);
+        };
+    }
+
+    private static String describeConformance(ConformanceProgress progress) {
+        if (progress.checkedStepCount() == 0) {
+            return "No steps have been logged, so nothing has been checked.";
+        }
+        var text = new StringBuilder();
+        text.append("%,d steps conform to the model. ".formatted(progress.checkedStepCount()));
+        if (progress.checkedStateCount() > 0 && progress.claimCount() > 0) {
+            text.append(
+                    "%s in %,d checked states. "
+                            .formatted(
+                                    progress.claimCount() == 1
+                                            ? "1 claim held"
+                                            : progress.claimCount() + " claims held",
+                                    progress.checkedStateCount()));
+        }
+        if (progress.checkingLag().toMinutes() > 9) {
+            text.append("More steps remain to be checked. ");
+        } else if (progress.checkingLag().toSeconds() > 0) {
+            text.append(
+                    "Checking is %,d s behind the servers. "
+                            .formatted(progress.checkingLag().toSeconds()));
+        }
+        if (progress.hasDiscardedPackets()) {
+            text.append("The oldest packets have been discarded.");
+        }
+        return text.toString().strip();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.ironwright.workbench.explore.hosts;
+
+import com.google.common.base.Ascii;
+
+import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Shape;
+import dev.ironwright.protocols.model.Records;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The contents of the host view in one state.
+///
+/// @param cards the hosts in order, followed by the shared variables and other pictured values
+/// @param packetLabels a short picture of each packet in flight
+record HostViewContent(
+        List<CardContent> cards,
+        List<AvailableSteps.PendingPacket> packetsInFlight,
+        Map<Packet<?>, Shape> packetLabels) {
+    static final String SHARED_CARD_NAME = "shared";
+
+    /// The number of fields in the picture of a state that the model does not draw.
+    private static final int MAX_FIELDS_SHOWN = 6;
+
+    private static final int MAX_VALUE_LENGTH = 80;
+
+    /// A host, or values that belong to no host.
+    ///
+    /// @param roleIndex the index of the host's role, which selects its colour
+    /// @param isCrashed whether a fault of the model has crashed the host
+    record CardContent(
+            String name, Optional<HostId> host, int roleIndex, Shape picture, boolean isCrashed) {}
+
+    /// Runs the model's pictures, so call it in the background.
+    static HostViewContent of(AvailableSteps availableSteps) {
+        var instance = availableSteps.instance();
+        var state = availableSteps.position().state();
+        var packetsInFlight = availableSteps.packetsInFlight();
+        var packets =
+                packetsInFlight.stream()
+                        .<Packet<?>>map(AvailableSteps.PendingPacket::packet)
+                        .toList();
+        var pictures = StatePictures.drawWithPackets(instance, state, packets);
+        var roles = instance.hosts().stream().map(HostId::role).distinct().toList();
+        var cards = new ArrayList<CardContent>();
+        for (var host : state.hosts()) {
+            cards.add(
+                    new CardContent(
+                            host.id().toString(),
+                            Optional.of(host.id()),
+                            roles.indexOf(host.id().role()),
+                            pictures.hostShapes()
+                                    .getOrDefault(host.id(), defaultPicture(host.state())),
+                            state.environment().filter(it -> !it.isUp(host.id())).isPresent()));
+        }
+        var sharedPicture =
+                pictures.valueShapes().isEmpty()
+                        ? state.shared().map(HostViewContent::defaultPicture)
+                        : Optional.of(Shape.of(Shape.Form.ROW, "", pictures.valueShapes()));
+        sharedPicture.ifPresent(it ->
+                cards.add(
+                        new CardContent(
+                                SHARED_CARD_NAME, Optional.empty(), roles.size(), it, false)));
+        var packetLabels = new HashMap<>(pictures.packetShapes());
+        packets.forEach(packet ->
+                packetLabels.computeIfAbsent(
+                        packet, _ -> textShape(ValueText.formatAsCall(packet.message()))));
+        return new HostViewContent(cards, packetsInFlight, packetLabels);
+    }
+
+    /// Draws a state as one line of text per field, for models that define no picture of their
+    /// own.
+    private static Shape defaultPicture(Object state) {
+        if (!(state instanceof Record stateRecord)) {
+            return textShape(ValueText.of(state));
+        }
+        var recordComponents = Records.components(stateRecord.getClass());
+        var fieldLines = new ArrayList<Shape>();
+        recordComponents.stream()
+                .limit(
+                        recordComponents.size() > MAX_FIELDS_SHOWN
+                                ? MAX_FIELDS_SHOWN - 1
+                                : MAX_FIELDS_SHOWN)
+                .forEach(it ->
+                        fieldLines.add(
+                                textShape(
+                                        it.getName()
+                                                + ": "
+                                                + ValueText.of(Records.get(it, stateRecord)))));
+        if (fieldLines.size() < recordComponents.size()) {
+            fieldLines.add(
+                    textShape(
+                            "and %d more fields"
+                                    .formatted(recordComponents.size() - fieldLines.size())));
+        }
+        return fieldLines.isEmpty()
+                ? textShape(ValueText.formatAsCall(state))
+                : Shape.of(Shape.Form.COLUMN, "", fieldLines);
+    }
+
+    private static Shape textShape(String text) {
+        return Shape.of(
+                Shape.Form.TEXT,
+                Ascii.truncate(text.replaceAll("\\s+", " "), MAX_VALUE_LENGTH, "…"),
+                List.of());
+    }
+}

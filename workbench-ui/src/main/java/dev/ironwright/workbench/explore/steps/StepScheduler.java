@@ -1,0 +1,150 @@
+package dev.ironwright.workbench.explore.steps;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Trigger;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Chooses consecutive steps for the user. An instance serves one run.
+@FunctionalInterface
+public interface StepScheduler {
+    /// The number of steps after which a run ends, although more are enabled.
+    int MAX_STEPS_PER_RUN = 500;
+
+    /// The number of times that one click can fire a host's timeout.
+    int MAX_TIMEOUTS_PER_CLICK = 5;
+
+    /// A step of a run, and the result of the claims after it.
+    record CheckedStep(EnabledStep enabledStep, ClaimResults claimResults) {}
+
+    /// Returns the next step, or empty to end the run.
+    Optional<EnabledStep> chooseNextStep(AvailableSteps availableSteps);
+
+    /// Takes steps until there is no next one, a claim is violated or the run is stopped.
+    default List<CheckedStep> run(AvailableSteps initialSteps, Control jobControl) {
+        var takenSteps = new ArrayList<CheckedStep>();
+        var availableSteps = initialSteps;
+        for (var nextStep = chooseNextStep(availableSteps);
+                nextStep.isPresent();
+                nextStep = chooseNextStep(availableSteps)) {
+            takenSteps.add(
+                    new CheckedStep(
+                            nextStep.get(), availableSteps.evaluateClaimsAfter(nextStep.get())));
+            if (!takenSteps.getLast().claimResults().violations().isEmpty()
+                    || takenSteps.size() == MAX_STEPS_PER_RUN
+                    || jobControl.stopped()) {
+                break;
+            }
+            try {
+                availableSteps = availableSteps.afterStep(nextStep.get());
+            } catch (MistakeException _) {
+                break; // The error is reported when the user arrives in this state.
+            }
+        }
+        return takenSteps;
+    }
+
+    /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending. It
+    /// never returns to an earlier state.
+    static StepScheduler untilQuiescent() {
+        var visitedStates = new HashSet<Object>();
+        return availableSteps -> {
+            visitedStates.add(EnabledStep.observableStateKey(availableSteps.position().state()));
+            return Stream.concat(
+                            availableSteps
+                                    .stateChangingSteps()
+                                    .filter(it -> it.receivedPacket().isEmpty()),
+                            availableSteps.packetsInFlight().stream()
+                                    .flatMap(it -> it.deliverySteps().stream()))
+                    .filter(it -> it.trigger() == Trigger.AUTOMATIC)
+                    .filter(it ->
+                            !visitedStates.contains(
+                                    EnabledStep.observableStateKey(it.transition().after())))
+                    .findFirst();
+        };
+    }
+
+    /// Like [#untilQuiescent], but takes random steps if the model has no automatic action.
+    static StepScheduler forPlayback(RandomGenerator random) {
+        return availableSteps -> {
+            if (availableSteps.instance().model().actions().stream()
+                    .anyMatch(it -> EnabledStep.trigger(it.record()) == Trigger.AUTOMATIC)) {
+                return untilQuiescent().chooseNextStep(availableSteps);
+            }
+            var candidateSteps = availableSteps.stateChangingSteps().toList();
+            return candidateSteps.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(candidateSteps.get(random.nextInt(candidateSteps.size())));
+        };
+    }
+
+    /// Delivers the packets that are in flight at the start, but not those sent in response.
+    static StepScheduler deliveringAllPackets(AvailableSteps initialSteps) {
+        var packetsToDeliver = new ArrayList<Packet<?>>();
+        for (var pendingPacket : initialSteps.packetsInFlight()) {
+            initialSteps.position().state().network().stream()
+                    .filter(pendingPacket.packet()::equals)
+                    .forEach(packetsToDeliver::add);
+        }
+        return availableSteps -> {
+            var nextStep =
+                    availableSteps.packetsInFlight().stream()
+                            .filter(it ->
+                                    packetsToDeliver.contains(it.packet())
+                                            && !it.deliverySteps().isEmpty())
+                            .findFirst();
+            nextStep.ifPresent(it -> packetsToDeliver.remove(it.packet()));
+            return nextStep.map(it -> it.deliverySteps().getFirst());
+        };
+    }
+
+    /// Lets time pass at a host until it reacts: it sends a packet, or can take a new step. Some
+    /// protocols suspect a leader only at the second timeout.
+    static StepScheduler firingTimeouts(HostId host, AvailableSteps initialSteps) {
+        Function<AvailableSteps, List<EnabledStep>> findHostSteps =
+                availableSteps ->
+                        availableSteps
+                                .stateChangingSteps()
+                                .filter(it -> it.actingHost().equals(Optional.of(host)))
+                                .toList();
+        ToLongFunction<AvailableSteps> countNonTimeoutSteps =
+                availableSteps ->
+                        findHostSteps.apply(availableSteps).stream()
+                                .filter(it -> it.trigger() != Trigger.TIMEOUT)
+                                .count();
+        var firedTimeouts = new ArrayList<EnabledStep>();
+        return availableSteps -> {
+            if (!firedTimeouts.isEmpty()
+                    && (firedTimeouts.size() == MAX_TIMEOUTS_PER_CLICK
+                            || !firedTimeouts.getLast().sentPackets().isEmpty()
+                            || countNonTimeoutSteps.applyAsLong(availableSteps)
+                                    > countNonTimeoutSteps.applyAsLong(initialSteps))) {
+                return Optional.empty();
+            }
+            // A retransmission changes nothing on a duplicating network, but restores dropped
+            // packets.
+            var nextStep =
+                    Stream.concat(
+                                    findHostSteps.apply(availableSteps).stream(),
+                                    availableSteps.enabledSteps().stream()
+                                            .filter(it -> !it.sentPackets().isEmpty()))
+                            .filter(it ->
+                                    it.trigger() == Trigger.TIMEOUT
+                                            && it.actingHost().equals(Optional.of(host)))
+                            .findFirst();
+            nextStep.ifPresent(firedTimeouts::add);
+            return nextStep;
+        };
+    }
+}

@@ -1,0 +1,95 @@
+package dev.ironwright.workbench.run;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Optional;
+
+/// The input to a search: a model instance, its search plan and the equivalent command line.
+///
+/// @param modelNameOrPath the model's command-line name
+/// @param loadedModel the model as compiled for this search, unaffected by later edits
+/// @param commandLine the equivalent command line, or empty if there is none
+/// @param prefixTrace the trace to continue, or empty to start from the initial states
+public record ConfiguredModel(
+        String modelNameOrPath,
+        Loaded loadedModel,
+        Instance instance,
+        Plan searchPlan,
+        String commandLine,
+        Optional<Trace> prefixTrace) {
+
+    /// A run from the initial states.
+    public ConfiguredModel(
+            String modelNameOrPath,
+            Loaded loadedModel,
+            Instance instance,
+            Plan searchPlan,
+            String commandLine) {
+        this(modelNameOrPath, loadedModel, instance, searchPlan, commandLine, Optional.empty());
+    }
+
+    public ConfiguredModel withPlan(Plan newPlan) {
+        return new ConfiguredModel(
+                modelNameOrPath, loadedModel, instance, newPlan, commandLine, prefixTrace);
+    }
+
+    /// Returns the subject of a search from the end of an execution. Liveness claims and
+    /// symmetry reduction are omitted, because both require starting from the initial states.
+    ///
+    /// @param basePlan the plan for a search from the initial states
+    public ConfiguredModel continuingFrom(Trace trace, Plan basePlan) {
+        var fullModel = instance.model();
+        var safetyClaimNames =
+                fullModel.claims().stream()
+                        .map(ClaimType::name)
+                        .filter(claimName -> !ClaimKind.of(fullModel, claimName).isLiveness())
+                        .toList();
+        var safetyOnlyInstance = instance.claiming(safetyClaimNames);
+        var searchPlan =
+                basePlan.withSymmetry(Plan.Symmetry.OFF)
+                        .withStorage(basePlan.storage().withIdentity(Storage.Identity.FINGERPRINT));
+        return new ConfiguredModel(
+                modelNameOrPath,
+                loadedModel,
+                safetyOnlyInstance,
+                searchPlan,
+                "",
+                Optional.of(trace));
+    }
+
+    /// Returns true if the other subject has the same model, bounds and network.
+    public boolean hasSameInstance(ConfiguredModel otherModel) {
+        return loadedModel.equals(otherModel.loadedModel)
+                && instance.bounds().equals(otherModel.instance.bounds())
+                && instance.setup().network().equals(otherModel.instance.setup().network());
+    }
+
+    /// Returns a model's command-line name without its folder.
+    public static String shortName(String modelNameOrPath) {
+        return modelNameOrPath.substring(
+                Math.max(modelNameOrPath.lastIndexOf('/'), modelNameOrPath.lastIndexOf('\\')) + 1);
+    }
+
+    /// Returns the request that checks this subject.
+    public ModelCheck checkRequest() {
+        return new ModelCheck(instance, searchPlan, prefixTrace, Optional.empty());
+    }
+
+    /// Returns the report for a result of [#checkRequest].
+    public CheckDocument toCheckDocument(LivenessReport checkReport) {
+        return new CheckDocument(checkReport, loadedModel.sources(), prefixTrace.isPresent());
+    }
+
+    public String name() {
+        return loadedModel.name();
+    }
+}

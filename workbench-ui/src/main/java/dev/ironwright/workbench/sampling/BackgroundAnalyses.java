@@ -1,0 +1,236 @@
+package dev.ironwright.workbench.sampling;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
+import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.invariants.internal.mutate.MutationDocument;
+import dev.ironwright.invariants.internal.mutate.MutationTesting;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
+import dev.ironwright.invariants.internal.simulate.SimulationRequest;
+import dev.ironwright.invariants.mutation.MutantTrial;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackgroundJob;
+import dev.ironwright.workbench.services.Threads;
+
+import javafx.beans.property.ReadOnlyListProperty;
+import javafx.beans.property.ReadOnlyListWrapper;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Runs size estimation, simulation, mutation testing, code generation and trace reduction in
+/// the background, each with its own view model.
+public final class BackgroundAnalyses {
+
+    private final AnalysisViewModel sizeEstimation;
+    private final AnalysisViewModel simulation;
+    private final AnalysisViewModel mutationTesting;
+    private final AnalysisViewModel codeGeneration;
+    private final AnalysisViewModel traceReduction;
+    private final Threads threads;
+    private final ReadOnlyListWrapper<MutantTrial> mutantResults =
+            new ReadOnlyListWrapper<>(FXCollections.observableArrayList());
+    private final SimulationFormViewModel simulationForm =
+            new SimulationFormViewModel(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE));
+
+    public BackgroundAnalyses(Threads threads) {
+        this.threads = threads;
+        sizeEstimation = new AnalysisViewModel(threads);
+        simulation = new AnalysisViewModel(threads);
+        mutationTesting = new AnalysisViewModel(threads);
+        codeGeneration = new AnalysisViewModel(threads);
+        traceReduction = new AnalysisViewModel(threads);
+    }
+
+    public AnalysisViewModel mutationTesting() {
+        return mutationTesting;
+    }
+
+    /// The mutants tested so far by the latest mutation run.
+    public ReadOnlyListProperty<MutantTrial> mutantResults() {
+        return mutantResults.getReadOnlyProperty();
+    }
+
+    public AnalysisViewModel codeGeneration() {
+        return codeGeneration;
+    }
+
+    public AnalysisViewModel traceReduction() {
+        return traceReduction;
+    }
+
+    public AnalysisViewModel sizeEstimation() {
+        return sizeEstimation;
+    }
+
+    public AnalysisViewModel simulation() {
+        return simulation;
+    }
+
+    public SimulationFormViewModel simulationForm() {
+        return simulationForm;
+    }
+
+    /// Discards all reports and running analyses, when another model is opened.
+    public void clear() {
+        sizeEstimation.clear();
+        simulation.clear();
+        mutationTesting.clear();
+        mutantResults.set(FXCollections.observableArrayList());
+        codeGeneration.clear();
+        traceReduction.clear();
+    }
+
+    /// Starts mutation testing.
+    ///
+    /// @param commandLine the equivalent command line
+    public void startMutationTesting(ConfiguredModel configuredModel, String commandLine) {
+        if (mutationTesting.isBusy().get()) {
+            return;
+        }
+        // Each run has its own list, so that late results of a dropped run are not shown.
+        ObservableList<MutantTrial> testedMutants = FXCollections.observableArrayList();
+        mutantResults.set(testedMutants);
+        Consumer<MutantTrial> addTestedMutant =
+                mutantResult -> threads.fxExecutor().execute(() -> testedMutants.add(mutantResult));
+        var request =
+                new MutationTesting(
+                        configuredModel.loadedModel(),
+                        configuredModel.instance(),
+                        configuredModel.searchPlan().deadlock());
+        mutationTesting.startAnalysis(
+                "Checking the original model",
+                (jobControl, onProgress) -> {
+                    var mutationResult =
+                            request.run(
+                                    jobControl,
+                                    stateCountListener(onProgress),
+                                    onProgress,
+                                    addTestedMutant);
+                    var document =
+                            new MutationDocument(
+                                    mutationResult, configuredModel.loadedModel().sources());
+                    return ReportLine.of(configuredModel, document.summaryReport(), commandLine);
+                });
+    }
+
+    /// Generates the implementation into a folder, if it conforms to the model.
+    ///
+    /// @param commandLine the equivalent command line
+    public void startCodeGeneration(
+            ConfiguredModel configuredModel, Path outputFolder, String commandLine) {
+        var output = new CodeGeneration.OutputOptions(outputFolder, false, false, commandLine);
+        var request =
+                new CodeGeneration(
+                        configuredModel.modelNameOrPath(),
+                        configuredModel.loadedModel(),
+                        configuredModel.checkRequest(),
+                        Set.of(),
+                        Optional.empty(),
+                        output);
+        codeGeneration.startAnalysis(
+                "Generating",
+                (jobControl, onProgress) -> {
+                    var generationResult =
+                            request.run(
+                                    jobControl,
+                                    event -> {
+                                        stateCountListener(onProgress).on(event);
+                                        if (event instanceof Progress.Ended) {
+                                            onProgress.accept("Comparing the code with the model");
+                                        }
+                                    });
+                    return ReportLine.of(configuredModel, generationResult.document(), commandLine);
+                });
+    }
+
+    /// Randomly interleaves an execution's sends and receives, and reduces them to atomic
+    /// steps.
+    public void startTraceReduction(ConfiguredModel configuredModel, Trace trace) {
+        long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
+        traceReduction.startAnalysis(
+                "Reducing", (_, _) -> AtomicStepsReport.buildReport(configuredModel, trace, seed));
+    }
+
+    /// Estimates the state space, searching for the form's time limit or else ten seconds.
+    ///
+    /// @param commandLineBuilder builds the equivalent command line from additional options
+    public void startSizeEstimation(
+            ConfiguredModel configuredModel,
+            Function<Map<String, String>, String> commandLineBuilder) {
+        var request =
+                new StateSpaceEstimation(
+                        configuredModel.instance(), configuredModel.searchPlan(), false);
+        var timeLimit = request.searchPlan().maxTime();
+        var commandLine =
+                commandLineBuilder.apply(
+                        timeLimit.equals(configuredModel.searchPlan().maxTime())
+                                ? Map.of("--max-time", timeLimit.toMillis() + "ms")
+                                : Map.of());
+        sizeEstimation.startAnalysis(
+                "Exploring for "
+                        + TextFormat.formatDuration(timeLimit)
+                        + ", then with smaller bounds",
+                (jobControl, onProgress) -> {
+                    var sizeEstimate = request.run(jobControl, stateCountListener(onProgress));
+                    return ReportLine.of(
+                            configuredModel,
+                            new EstimateDocument(sizeEstimate).fullReport(),
+                            commandLine);
+                });
+    }
+
+    private static Progress.Listener stateCountListener(Consumer<String> onProgress) {
+        return BackgroundJob.snapshotListener(event ->
+                onProgress.accept(
+                        "Exploring: "
+                                + TextFormat.formatCount(event.census().distinct(), "state")));
+    }
+
+    /// Starts random simulation with the form's options.
+    ///
+    /// @param commandLineBuilder builds the equivalent command line from additional options
+    /// @throws IllegalArgumentException if a number in the form is invalid
+    public void startSimulation(
+            ConfiguredModel configuredModel,
+            Function<Map<String, String>, String> commandLineBuilder) {
+        var plan = simulationForm.toWalkPlan(configuredModel.searchPlan().deadlock());
+        var simulatedModel =
+                new ConfiguredModel(
+                        configuredModel.modelNameOrPath(),
+                        configuredModel.loadedModel(),
+                        configuredModel.instance(),
+                        configuredModel.searchPlan(),
+                        commandLineBuilder.apply(SimulationFormViewModel.commandLineOptions(plan)));
+        var request =
+                new SimulationRequest(
+                        configuredModel.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
+        simulation.startAnalysis(
+                "Simulating",
+                (jobControl, onProgress) -> {
+                    var simulationResult =
+                            request.run(
+                                    jobControl,
+                                    progressText -> onProgress.accept(progressText.get()));
+                    var document =
+                            new SimulationDocument(
+                                    configuredModel.instance(),
+                                    configuredModel.loadedModel().sources(),
+                                    simulationResult);
+                    return ReportLine.of(
+                            simulatedModel, document.fullReport(), simulatedModel.commandLine());
+                });
+    }
+}

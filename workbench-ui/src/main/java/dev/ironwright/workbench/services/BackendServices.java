@@ -1,0 +1,89 @@
+package dev.ironwright.workbench.services;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Disabled;
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.search.SuccessorGenerator;
+import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.protocols.loader.Library;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.Instance;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// The back-end operations that the workbench depends on. All may block, so call them in the
+/// background.
+public record BackendServices(
+        ProtocolCatalog protocolCatalog,
+        ModelLoader modelLoader,
+        CheckService modelChecker,
+        DisabledActionFinder disabledActionFinder,
+        CodeGenerator codeGenerator,
+        ExplorerFactory explorerFactory,
+        ServerCluster.ClusterStarter clusterStarter) {
+
+    /// Lists the built-in protocols.
+    @FunctionalInterface
+    public interface ProtocolCatalog {
+        List<LibraryEntry> protocols();
+    }
+
+    /// Loads a model by its name, file, folder or jar.
+    @FunctionalInterface
+    public interface ModelLoader {
+        /// Loads the named model.
+        ///
+        /// @throws dev.ironwright.protocols.loader.LoadException if it cannot be loaded
+        Loaded open(String modelNameOrPath);
+
+        /// Opens the model of a stored trace, which names the libraries that it needs.
+        default Loaded open(String modelNameOrPath, List<Path> libraryPaths) {
+            return open(modelNameOrPath);
+        }
+    }
+
+    /// Model-checks a protocol and all of its claims.
+    @FunctionalInterface
+    public interface CheckService {
+        LivenessReport check(ModelCheck request, Control searchControl, Progress.Listener listener);
+    }
+
+    /// Lists the actions that are disabled in a state, with their reasons.
+    @FunctionalInterface
+    public interface DisabledActionFinder {
+        List<Disabled> findDisabledActions(Instance instance, GlobalState state);
+    }
+
+    /// Generates the implementation of a model.
+    @FunctionalInterface
+    public interface CodeGenerator {
+        GeneratedImplementation generate(Loaded loadedModel);
+    }
+
+    /// Opens a model for interactive exploration.
+    @FunctionalInterface
+    public interface ExplorerFactory {
+        InteractiveExplorer createExplorer(Instance instance, Plan searchPlan);
+    }
+
+    /// Returns the production services.
+    public static BackendServices production() {
+        return production(List.of());
+    }
+
+    /// Returns the production services, loading models with this class path.
+    public static BackendServices production(List<Path> classPath) {
+        return new BackendServices(
+                () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),
+                new ModelOpener(classPath),
+                ModelCheck::runAndAdvise,
+                (instance, state) -> new SuccessorGenerator(instance).disabledActions(state),
+                GeneratedImplementation::generate,
+                CachingExplorer::new,
+                LocalServerCluster::start);
+    }
+}

@@ -1,0 +1,258 @@
+package dev.ironwright.workbench.trace.sequence;
+
+import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.invariants.report.diagram.SequenceDrawing;
+import dev.ironwright.invariants.report.diagram.SequenceLayout;
+import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.ZoomAwareCanvas;
+import dev.ironwright.workbench.theme.Palette;
+import dev.ironwright.workbench.trace.model.TraceSelection;
+
+import javafx.beans.value.ObservableValue;
+import javafx.collections.ObservableSet;
+import javafx.collections.SetChangeListener;
+import javafx.geometry.Orientation;
+import javafx.geometry.Pos;
+import javafx.scene.control.ScrollBar;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+
+import org.kordamp.ikonli.feather.Feather;
+
+/// A scrollable, zoomable sequence diagram in which a click selects a step. The canvas covers
+/// only the viewport, so its size does not depend on the trace's length.
+public final class SequenceDiagramView extends Region {
+
+    private final TraceSelection traceSelection;
+    private final ObservableValue<Palette> palette;
+    private final ZoomAwareCanvas canvas = new ZoomAwareCanvas();
+    private final ScrollBar verticalScrollBar = createScrollBar(Orientation.VERTICAL);
+    private final ScrollBar horizontalScrollBar = createScrollBar(Orientation.HORIZONTAL);
+    private final Tooltip tooltip = new Tooltip();
+    private Viewport viewport = Viewport.empty();
+    private boolean contentChanged = true;
+    private boolean selectionChanged;
+    private boolean updatingScrollBars;
+
+    public SequenceDiagramView(TraceSelection traceSelection, ObservableValue<Palette> palette) {
+        this.traceSelection = traceSelection;
+        this.palette = palette;
+        getStyleClass().add("sequence");
+        getChildren().addAll(canvas, verticalScrollBar, horizontalScrollBar);
+        setMinSize(0, 0);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(520);
+        canvas.setOnMousePressed(event -> onMousePressed(event));
+        canvas.setOnMouseMoved(this::onMouseMoved);
+        canvas.setOnMouseExited(_ -> Tooltip.uninstall(canvas, tooltip));
+        setOnScroll(this::onScroll);
+        verticalScrollBar
+                .valueProperty()
+                .subscribe(scrollY ->
+                        setViewport(
+                                viewport.scrolledTo(viewport.scrollX(), scrollY.doubleValue())));
+        horizontalScrollBar
+                .valueProperty()
+                .subscribe(scrollX ->
+                        setViewport(
+                                viewport.scrolledTo(scrollX.doubleValue(), viewport.scrollY())));
+        traceSelection.sequenceDiagramProperty().subscribe(_ -> invalidateContent());
+        traceSelection.collapsedRunsProperty().subscribe(_ -> invalidateContent());
+        traceSelection.endsInFailureProperty().subscribe(_ -> invalidateContent());
+        traceSelection
+                .hiddenHosts()
+                .addListener((SetChangeListener<String>) _ -> invalidateContent());
+        traceSelection
+                .selectedStateIndexProperty()
+                .subscribe(_ -> {
+                    selectionChanged = true;
+                    requestLayout();
+                });
+        traceSelection.divergenceStepIndexProperty().subscribe(_ -> requestLayout());
+        palette.subscribe(_ -> requestLayout());
+    }
+
+    private void zoomIn() {
+        setViewport(scrolledToSelection(viewport.withZoom(viewport.zoomFactor() * 1.2)));
+    }
+
+    private void zoomOut() {
+        setViewport(scrolledToSelection(viewport.withZoom(viewport.zoomFactor() / 1.2)));
+    }
+
+    private void zoomToFit() {
+        setViewport(viewport.zoomedToFit());
+    }
+
+    /// Creates the buttons that hide hosts and change the zoom.
+    public HBox createToolButtons() {
+        var buttons =
+                new HBox(
+                        new HostVisibilityMenu(
+                                traceSelection.sequenceDiagramProperty(),
+                                traceSelection.hiddenHosts()),
+                        Buttons.iconButton(
+                                Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", this::zoomOut),
+                        Buttons.iconButton(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", this::zoomIn),
+                        Buttons.iconButton(Feather.MAXIMIZE, "Zoom to fit", this::zoomToFit));
+        buttons.setAlignment(Pos.CENTER_LEFT);
+        buttons.getStyleClass().add("head-icons");
+        return buttons;
+    }
+
+    private static ScrollBar createScrollBar(Orientation orientation) {
+        var scrollBar = new ScrollBar();
+        scrollBar.setOrientation(orientation);
+        scrollBar.setMin(0);
+        scrollBar.setUnitIncrement(48);
+        return scrollBar;
+    }
+
+    /// The hosts that are not drawn, by their names. They stay hidden when another trace is shown.
+    public ObservableSet<String> hiddenHosts() {
+        return traceSelection.hiddenHosts();
+    }
+
+    /// Schedules a new layout for the next frame, so that several property changes cause only
+    /// one.
+    private void invalidateContent() {
+        contentChanged = true;
+        requestLayout();
+    }
+
+    private VisibleSequence visibleSequence() {
+        return viewport.layout().visibleSequence();
+    }
+
+    private Viewport scrolledToSelection(Viewport baseViewport) {
+        return baseViewport.scrolledToRow(
+                baseViewport
+                        .layout()
+                        .visibleSequence()
+                        .nearestRowOfStep(traceSelection.selectedStateIndexProperty().get()));
+    }
+
+    private void onMousePressed(MouseEvent event) {
+        requestFocus();
+        traceSelection.selectState(
+                visibleSequence().stepOfRow(viewport.rowAt(canvas.logicalY(event))));
+    }
+
+    private void onMouseMoved(MouseEvent event) {
+        int stepIndex = visibleSequence().stepOfRow(viewport.rowAt(canvas.logicalY(event)));
+        if (stepIndex < 0 || stepIndex >= traceSelection.stepRowsProperty().get().size()) {
+            Tooltip.uninstall(canvas, tooltip);
+            return;
+        }
+        var stepRow = traceSelection.stepRowsProperty().get().get(stepIndex);
+        var stepDescription =
+                stepRow.messageDetail().isEmpty()
+                        ? stepRow.title()
+                        : stepRow.title() + "\n" + stepRow.messageDetail();
+        tooltip.setText(
+                viewport.captionAt(canvas.logicalX(event), canvas.logicalY(event))
+                        .orElse(stepDescription));
+        Tooltip.install(canvas, tooltip);
+    }
+
+    private void onScroll(ScrollEvent event) {
+        if (event.isControlDown()) {
+            setViewport(
+                    viewport.withZoom(
+                            viewport.zoomFactor() * (event.getDeltaY() > 0 ? 1.1 : 1 / 1.1)));
+        } else {
+            setViewport(
+                    viewport.scrolledTo(
+                            viewport.scrollX() - event.getDeltaX() / viewport.zoomFactor(),
+                            viewport.scrollY() - event.getDeltaY() / viewport.zoomFactor()));
+        }
+        event.consume();
+    }
+
+    private void setViewport(Viewport newViewport) {
+        if (!updatingScrollBars) {
+            updatingScrollBars = true; // Updating the scroll bars calls this method again.
+            viewport = newViewport;
+            updateScrollBar(
+                    verticalScrollBar,
+                    newViewport.maxScrollY(),
+                    newViewport.visibleArea().getHeight(),
+                    newViewport.scrollY());
+            updateScrollBar(
+                    horizontalScrollBar,
+                    newViewport.maxScrollX(),
+                    newViewport.visibleArea().getWidth(),
+                    newViewport.scrollX());
+            updatingScrollBars = false;
+            requestLayout();
+        }
+    }
+
+    private static void updateScrollBar(
+            ScrollBar scrollBar, double maxScroll, double visibleSize, double scrollPosition) {
+        scrollBar.setVisible(maxScroll > 0.5);
+        scrollBar.setMax(Math.max(0, maxScroll));
+        scrollBar.setVisibleAmount(
+                maxScroll <= 0 ? 1 : maxScroll * visibleSize / (maxScroll + visibleSize));
+        scrollBar.setBlockIncrement(Math.max(48, visibleSize - 96));
+        scrollBar.setValue(scrollPosition);
+    }
+
+    private void paint() {
+        var graphics = canvas.graphics();
+        graphics.clearRect(0, 0, getWidth(), getHeight());
+        graphics.save();
+        graphics.scale(viewport.zoomFactor(), viewport.zoomFactor());
+        new SequenceDrawing(
+                        viewport.layout(),
+                        palette.getValue().isDark() ? PictureColours.DARK : PictureColours.LIGHT,
+                        viewport.visibleArea(),
+                        visibleSequence()
+                                .rowOfStep(traceSelection.selectedStateIndexProperty().get()),
+                        divergenceRow())
+                .draw(new CanvasPen(graphics));
+        graphics.restore();
+    }
+
+    private int divergenceRow() {
+        int divergenceStep = traceSelection.divergenceStepIndexProperty().get();
+        return divergenceStep < 0
+                        || divergenceStep
+                                >= traceSelection.sequenceDiagramProperty().get().rows().size()
+                ? -1
+                : visibleSequence().nearestRowOfStep(divergenceStep);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        if (contentChanged
+                || selectionChanged
+                || getWidth() != viewport.paneWidth()
+                || getHeight() != viewport.paneHeight()) {
+            var visibleSequence =
+                    contentChanged ? CondensedSequence.of(traceSelection) : visibleSequence();
+            contentChanged = false;
+            selectionChanged = false;
+            setViewport(
+                    scrolledToSelection(
+                            viewport.withContent(visibleSequence, getWidth(), getHeight())));
+        }
+        canvas.setLogicalSize(getWidth(), getHeight());
+        double headerHeight = SequenceLayout.HEADER_HEIGHT * viewport.zoomFactor();
+        verticalScrollBar.resizeRelocate(
+                getWidth() - Viewport.SCROLL_BAR_SIZE,
+                headerHeight,
+                Viewport.SCROLL_BAR_SIZE,
+                getHeight() - headerHeight);
+        horizontalScrollBar.resizeRelocate(
+                0,
+                getHeight() - Viewport.SCROLL_BAR_SIZE,
+                getWidth() - Viewport.SCROLL_BAR_SIZE,
+                Viewport.SCROLL_BAR_SIZE);
+        paint();
+    }
+}
