@@ -5,19 +5,21 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.model.Model;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /// Source files after javac's name and type resolution, which may be partial if they have
-/// errors.
+/// errors. For internal use; this type is not public API.
 ///
 /// @param syntaxTreesByFile the syntax tree of each file, in input order
-record ResolvedSources(
+public record ResolvedSources(
         JavacTask task, Trees trees, Map<SourceFile, CompilationUnitTree> syntaxTreesByFile) {
 
     private static final List<String> JAVAC_OPTIONS =
@@ -38,27 +40,38 @@ record ResolvedSources(
     /// Resolves these files and passes them to `action`. The result of the resolution is valid
     /// only during that call.
     static <T> T withResolved(List<SourceFile> files, Function<ResolvedSources, T> action) {
-        return newCompiler()
-                .read(
-                        files,
-                        task -> {
-                            var javacTask = (JavacTask) task;
-                            var syntaxTreesByFile =
-                                    new LinkedHashMap<SourceFile, CompilationUnitTree>();
-                            try {
-                                var fileIterator = files.iterator();
-                                for (var compilationUnit : javacTask.parse()) {
-                                    syntaxTreesByFile.put(fileIterator.next(), compilationUnit);
-                                }
-                                javacTask.analyze();
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                            return action.apply(
-                                    new ResolvedSources(
-                                            javacTask,
-                                            Trees.instance(javacTask),
-                                            syntaxTreesByFile));
-                        });
+        return read(files, newCompiler(), action);
+    }
+
+    /// Resolves the files of a loaded model, with its libraries, and passes them to `reader`.
+    public static <T> T read(
+            Model model, List<SourceFile> files, Function<ResolvedSources, T> reader) {
+        var classPath = new ArrayList<>(ClassPath.modelLibraries());
+        classPath.addAll(Loader.classPath(model));
+        ClassPath.codeLocationOf(model.type()).ifPresent(classPath::add);
+        return read(
+                files,
+                new MemoryCompiler(JAVAC_OPTIONS, classPath, MemoryCompiler.Names.ANY),
+                reader);
+    }
+
+    private static <T> T read(
+            List<SourceFile> files, MemoryCompiler compiler, Function<ResolvedSources, T> reader) {
+        return compiler.read(
+                files,
+                task -> {
+                    var javac = (JavacTask) task;
+                    var units = new LinkedHashMap<SourceFile, CompilationUnitTree>();
+                    try {
+                        var fileIterator = files.iterator();
+                        for (var unit : javac.parse()) {
+                            units.put(fileIterator.next(), unit);
+                        }
+                        javac.analyze();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return reader.apply(new ResolvedSources(javac, Trees.instance(javac), units));
+                });
     }
 }

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.generator.source.SupportTypes;
 import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,7 @@ final class ValueTranslator {
     }
 
     private Class<?> generatedClass(Class<?> type) {
-        if (SUPPORT_TYPES.contains(type)) {
+        if (SUPPORT_TYPES.contains(type) || SupportTypes.ENUMS.contains(type)) {
             return target.requireSupportClass(type.getSimpleName());
         }
         var className = target.types().get(type.getName());

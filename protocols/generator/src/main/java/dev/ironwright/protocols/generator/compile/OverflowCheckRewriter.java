@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -57,11 +56,6 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
                     Tree.Kind.POSTFIX_INCREMENT, " + 1",
                     Tree.Kind.PREFIX_DECREMENT, " - 1",
                     Tree.Kind.POSTFIX_DECREMENT, " - 1");
-
-    /// Matches the text between two operands: the operator, and whitespace and comments
-    /// around it.
-    private static final Pattern OPERATOR_TEXT =
-            Pattern.compile("((?:\\s|//[^\n]*\n|/\\*.*?\\*/)*)[-+*/](.*)", Pattern.DOTALL);
 
     private final Trees trees;
     private final SourcePositions sourcePositions;
@@ -131,7 +125,8 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
                 new TextEdit(
                         leftOperandEnd,
                         rightOperandStart,
-                        operatorToComma(sourceText.substring(leftOperandEnd, rightOperandStart))));
+                        new OperatorText(sourceText.substring(leftOperandEnd, rightOperandStart))
+                                .toComma()));
         rewriteAsArgument(tree.getRightOperand());
         insertAt(endOffsetOf(tree), ")");
         return null;
@@ -254,21 +249,6 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
         }
     }
 
-    /// Replaces the operator between two operands with a comma, keeping line breaks and
-    /// comments.
-    private static String operatorToComma(String operatorText) {
-        var matcher = OPERATOR_TEXT.matcher(operatorText);
-        if (!matcher.matches()) {
-            throw new IllegalStateException(
-                    "expected an arithmetic operator between the operands, but found: "
-                            + operatorText);
-        }
-        var isSameLine = matcher.group(1).isBlank() && !matcher.group(1).contains("\n");
-        var whitespace =
-                isSameLine ? matcher.group(2) : matcher.group(1) + matcher.group(2).stripLeading();
-        return "," + (whitespace.isEmpty() ? " " : whitespace);
-    }
-
     /// Rewrites `++` or `--` as an assignment that checks for overflow.
     private void rewriteIncrement(UnaryTree tree) {
         var variable = tree.getExpression();
@@ -336,9 +316,10 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
         var castMethod = checkedCastMethod(promotedKind, variableKind);
         var isFloatingPoint = promotedKind == TypeKind.DOUBLE;
         var operatorText =
-                sourceText
-                        .substring(endOffsetOf(variable), startOffsetOf(rightOperand))
-                        .replaceAll("[^-+*/]", "");
+                new OperatorText(
+                                sourceText.substring(
+                                        endOffsetOf(variable), startOffsetOf(rightOperand)))
+                        .arithmeticOperator();
         var assignmentPrefix =
                 isFloatingPoint
                         ? "%s(%s %s (".formatted(castMethod, sourceTextOf(variable), operatorText)

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Generates the loops with which a server tries an action for every value of its parameters.
@@ -27,6 +28,19 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
 
     /// The name of the bounds variable in the generated code that calls actions.
     static final String BOUNDS_VARIABLE = "bounds";
+
+    /// The fields and variables that are in scope where the generated code calls actions.
+    private static final Set<String> RESERVED_VARIABLES =
+            Set.of(
+                    "host",
+                    "it",
+                    "source",
+                    "message",
+                    "at",
+                    BOUNDS_VARIABLE,
+                    "choice",
+                    "received",
+                    "isRead");
 
     /// An argument of a generated action call.
     ///
@@ -112,8 +126,7 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
         return clockRead
                 .map(valueExpression -> new CallArgument(valueExpression, Optional.empty()))
                 .orElseGet(() -> {
-                    var loopVariable =
-                            Names.pick(java.util.Set.of("host", "it", "source"), parameter.name());
+                    var loopVariable = Names.pick(RESERVED_VARIABLES, parameter.name());
                     return new CallArgument(
                             loopVariable, Optional.of(rangeExpression(action, parameter)));
                 });
@@ -163,10 +176,7 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
             return Optional.of(hostsExpression(parameter));
         }
         if (parameter.type() instanceof Class<?> type && type.isEnum()) {
-            var qualifiedName = layout.qualifiedName(type).orElseThrow();
-            return Optional.of(
-                    "List.of(%s.values())"
-                            .formatted(qualifiedName.substring(layout.basePackage().length() + 1)));
+            return Optional.of("List.of(%s.values())".formatted(layout.relativeName(type)));
         }
         return parameter.type() == boolean.class || parameter.type() == Boolean.class
                 ? Optional.of("List.of(false, true)")

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.generator.source.Escapes;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.List;
@@ -26,7 +27,7 @@ final class BoundsText {
             case Long number -> number + "L";
             case Enum<?> constant ->
                     constant.getDeclaringClass().getSimpleName() + "." + constant.name();
-            case String text -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+            case String text -> Escapes.literal(text);
             default -> value.toString();
         };
     }

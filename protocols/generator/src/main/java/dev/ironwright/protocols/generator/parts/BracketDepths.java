@@ -1,52 +1,50 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /// The bracket nesting depth of each character in a line of Java, used to find line breaks.
-/// String literals count as deeply nested, so they are never split.
+/// Comments and literals are masked, so they are never split.
 final class BracketDepths {
 
-    private static final int STRING_LITERAL_DEPTH = 1000;
+    private final String source;
+
+    /// The source with its comments and literals masked.
+    private final String text;
 
     private final int[] depthByIndex;
 
-    private BracketDepths(int[] depthByIndex) {
-        this.depthByIndex = depthByIndex;
-    }
-
-    static BracketDepths of(String text) {
-        var depthByIndex = new int[text.length()];
+    private BracketDepths(String source) {
+        this.source = source;
+        this.text = Tokens.masked(source);
+        this.depthByIndex = new int[text.length()];
         int depth = 0;
-        char openQuote = 0;
-        boolean isEscaped = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (openQuote != 0) {
-                depthByIndex[i] = STRING_LITERAL_DEPTH;
-                if (c == openQuote && !isEscaped) {
-                    openQuote = 0;
-                }
-                isEscaped = c == '\\' && !isEscaped;
-                continue;
-            }
-            if (c == '"' || c == '\'') {
-                openQuote = c;
-            }
             depth -= ")]}".indexOf(c) >= 0 ? 1 : 0;
-            depthByIndex[i] = openQuote == 0 ? depth : STRING_LITERAL_DEPTH;
-            depth += "([{".indexOf(c) >= 0 && i < text.length() - 1 ? 1 : 0;
+            depthByIndex[i] = depth;
+            depth += "([{".indexOf(c) >= 0 ? 1 : 0;
         }
-        return new BracketDepths(depthByIndex);
+    }
+
+    static BracketDepths of(String source) {
+        return new BracketDepths(source);
+    }
+
+    /// Returns the line with its comments and literals masked.
+    String maskedText() {
+        return text;
     }
 
     int depthAt(int index) {
         return depthByIndex[index];
     }
 
-    /// Returns the index of the first top-level `{` at or after `fromIndex`, or -1.
-    int indexOfOpeningBrace(String text, int fromIndex) {
-        for (int i = text.indexOf('{', fromIndex); i >= 0; i = text.indexOf('{', i + 1)) {
+    /// Returns the index of the first top-level `{` at or after `from`, or -1.
+    int openingBrace(int from) {
+        for (int i = text.indexOf('{', from); i >= 0; i = text.indexOf('{', i + 1)) {
             if (depthByIndex[i] <= 0) {
                 return i;
             }
@@ -55,7 +53,7 @@ final class BracketDepths {
     }
 
     /// Returns the index of the matching `}`, or -1 if it is on another line.
-    int indexOfClosingBrace(String text, int openingIndex) {
+    int closingBrace(int openingIndex) {
         for (int i = text.indexOf('}', openingIndex); i >= 0; i = text.indexOf('}', i + 1)) {
             if (depthByIndex[i] == depthByIndex[openingIndex]) {
                 return i;
@@ -65,17 +63,17 @@ final class BracketDepths {
     }
 
     /// Splits the text after each top-level occurrence of the separator.
-    List<String> splitAfter(String text, String separator) {
-        var segments = new ArrayList<String>();
-        int segmentStart = 0;
+    List<String> splitAfter(String separator) {
+        var pieces = new ArrayList<String>();
+        int start = 0;
         for (int i = text.indexOf(separator); i >= 0; i = text.indexOf(separator, i + 1)) {
-            if (depthByIndex[i] <= 0 && !isInTypeArguments(text, segmentStart, i)) {
-                segments.add(text.substring(segmentStart, i + separator.length()).strip());
-                segmentStart = i + separator.length();
+            if (depthByIndex[i] <= 0 && !isInTypeArguments(text, start, i)) {
+                pieces.add(source.substring(start, i + separator.length()).strip());
+                start = i + separator.length();
             }
         }
-        segments.add(text.substring(segmentStart).strip());
-        return segments;
+        pieces.add(source.substring(start).strip());
+        return pieces;
     }
 
     /// Returns whether the index `toIndex` is inside type arguments, as the comma in `Map<String,
@@ -87,40 +85,38 @@ final class BracketDepths {
     }
 
     /// Splits the text before each top-level occurrence of one of the operators.
-    List<String> splitBefore(String text, List<String> operators) {
-        var segments = new ArrayList<String>();
-        int segmentStart = 0;
+    List<String> splitBefore(List<String> operators) {
+        var pieces = new ArrayList<String>();
+        int start = 0;
         for (int i = 0; i < text.length(); i++) {
             int index = i;
             if (depthByIndex[i] == 0
-                    && operators.stream().anyMatch(operator -> text.startsWith(operator, index))) {
-                segments.add(text.substring(segmentStart, i).strip());
-                segmentStart = i + 1;
+                    && operators.stream().anyMatch(o -> text.startsWith(o, index))) {
+                pieces.add(source.substring(start, i).strip());
+                start = i + 1;
             }
         }
-        segments.add(text.substring(segmentStart).strip());
-        return segments;
+        pieces.add(source.substring(start).strip());
+        return pieces;
     }
 
     /// Splits a chain of method calls before each top-level `.name(`.
-    List<String> splitCallChain(String text) {
-        var segments = new ArrayList<String>();
-        int segmentStart = 0;
+    List<String> splitCallChain() {
+        var pieces = new ArrayList<String>();
+        int start = 0;
         for (int i = 1; i < text.length() - 1; i++) {
-            var startsMethodCall = text.substring(i).matches("(?s)\\.\\w+\\(.*");
-            if (depthByIndex[i] == 0
-                    && startsMethodCall
-                    && (i > segmentStart + 8 || text.charAt(i - 1) == ')')) {
-                segments.add(text.substring(segmentStart, i));
-                segmentStart = i;
+            var call = text.substring(i).matches("(?s)\\.\\w+\\(.*");
+            if (depthByIndex[i] == 0 && call && (i > start + 8 || text.charAt(i - 1) == ')')) {
+                pieces.add(source.substring(start, i));
+                start = i;
             }
         }
-        segments.add(text.substring(segmentStart));
-        return segments;
+        pieces.add(source.substring(start));
+        return pieces;
     }
 
     /// Returns the index of the `(` of the last non-empty top-level argument list, or -1.
-    int indexOfLastArgumentList(String text) {
+    int lastArgumentList() {
         for (int i = text.length() - 1; i >= 0; i--) {
             if (text.charAt(i) == '(' && depthByIndex[i] == 0 && !text.startsWith("()", i)) {
                 return i;

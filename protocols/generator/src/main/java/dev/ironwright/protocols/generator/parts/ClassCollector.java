@@ -1,11 +1,8 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.github.javaparser.ast.body.FieldDeclaration;
-
+import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.generator.source.Declared;
-import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.ModelSource;
-import dev.ironwright.protocols.generator.source.Nodes;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.generator.steps.HostCode;
 import dev.ironwright.protocols.generator.steps.Role;
@@ -13,12 +10,15 @@ import dev.ironwright.protocols.generator.steps.TypeNames;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Collects a generated project's classes: the hosts and every model declaration they depend
 /// on.
@@ -35,7 +35,7 @@ final class ClassCollector {
     private final Map<String, String> codeByClass = new LinkedHashMap<>();
 
     private final Map<String, String> stateRecordCodeByHost = new TreeMap<>();
-    private final Map<String, String> sharedMemberCodeByName = new LinkedHashMap<>();
+    private final SharedMembers sharedMemberCodeByName;
     private final Set<Declared> includedTypes = new LinkedHashSet<>();
 
     private final ServerMainFile serverFile;
@@ -52,7 +52,8 @@ final class ClassCollector {
         this.modelSource = modelSource;
         this.messageTypes = MessageTypes.of(modelSource);
         this.layout = ProjectLayout.of(modelSource, roles, messageTypes);
-        this.typeNames = TypeNames.of(modelSource, roles);
+        this.typeNames = TypeNames.of(modelSource, roles, layout::qualifiedName);
+        this.sharedMemberCodeByName = new SharedMembers(modelSource, typeNames);
         this.typeText = new TypeDeclarationCopier(layout, messageTypes, typeNames);
         this.hostClasses =
                 roles.stream()
@@ -114,11 +115,6 @@ final class ClassCollector {
         return includedTypes;
     }
 
-    /// Returns the names of the members of the class of shared helpers.
-    Set<String> sharedMemberNames() {
-        return sharedMemberCodeByName.keySet();
-    }
-
     /// Returns true if generated code uses the role's state record as a value.
     boolean usesStateRecord(Role role) {
         return stateRecordCodeByHost.containsKey(role.host());
@@ -137,16 +133,14 @@ final class ClassCollector {
                                     .anyMatch(messageType -> isDeclaredIn(messageType, type)))
                     .forEach(this::includeType);
         }
+        generateHostClasses();
+        markTypesUsedByTemplates();
         int previousDeclarationCount;
         do {
-            previousDeclarationCount =
-                    includedTypes.size()
-                            + stateRecordCodeByHost.size()
-                            + sharedMemberCodeByName.size();
-            generateHostClasses();
-            var identifiers = usedIdentifiers();
+            previousDeclarationCount = declarationCount();
             modelSource.types().stream()
-                    .filter(type -> isReferenced(type, identifiers))
+                    .filter(this::isReferenced)
+                    .toList()
                     .forEach(this::includeType);
             for (var role : roles()) {
                 if (typeNames.states().contains(role.host())) {
@@ -154,16 +148,50 @@ final class ClassCollector {
                             role.host(),
                             _ ->
                                     new TypeDeclarationCopier(
-                                                    layout, messageTypes, typeNames.inside(role))
+                                                    layout,
+                                                    messageTypes,
+                                                    typeNames.insideCopy(role, role.state()))
                                             .stateRecordSource(role));
                 }
             }
-            collectSharedMembers(identifiers);
-        } while (previousDeclarationCount
-                != includedTypes.size()
-                        + stateRecordCodeByHost.size()
-                        + sharedMemberCodeByName.size());
-        generateSharedClass();
+            sharedMemberCodeByName.copyUsedMembers();
+        } while (previousDeclarationCount != declarationCount());
+        generateHostClasses();
+        sharedMemberCodeByName
+                .classText()
+                .ifPresent(text -> codeByClass.put(modelSource.protocol().name(), text));
+    }
+
+    private int declarationCount() {
+        return includedTypes.size()
+                + stateRecordCodeByHost.size()
+                + sharedMemberCodeByName.size()
+                + typeNames.table().usedSymbols().size();
+    }
+
+    /// Marks the model types that the generator's own code refers to.
+    private void markTypesUsedByTemplates() {
+        var classes = new ArrayList<Class<?>>();
+        roles().forEach(role -> classes.add(role.state().type()));
+        var readsBounds =
+                hostClasses.stream()
+                        .flatMap(host -> host.start().parameters().stream())
+                        .anyMatch(it -> it.type().equals(modelSource.bounds()));
+        if (readsBounds || runsAsServer) {
+            classes.add(modelSource.boundsClass());
+        }
+        if (runsAsServer) {
+            serverFile
+                    .instance()
+                    .setup()
+                    .programs()
+                    .ifPresent(it -> classes.add(it.conversation()));
+            Optional.ofNullable(modelSource.model().type().getAnnotation(Replicated.class))
+                    .ifPresent(it -> classes.add(it.value()));
+        }
+        classes.stream()
+                .flatMap(type -> modelSource.outermost(type).stream())
+                .forEach(type -> typeNames.table().use(type.symbol()));
     }
 
     private List<Role> roles() {
@@ -181,15 +209,10 @@ final class ClassCollector {
         return false;
     }
 
-    private boolean isReferenced(Declared type, Set<String> identifiers) {
-        var isStateRecord = layout.roleWithState(type).filter(Role::hasFields).isPresent();
-        var isAction =
-                roles().stream().flatMap(role -> role.actions().stream()).anyMatch(type::equals);
-        return (identifiers.contains(type.name())
-                        || implementsExtensionInterface(type)
-                        || modelSource.staticImports(type, identifiers).findAny().isPresent())
-                && !isStateRecord
-                && !isAction;
+    private boolean isReferenced(Declared type) {
+        return (typeNames.table().usedSymbols().contains(type.symbol())
+                        || implementsExtensionInterface(type))
+                && layout.roleWithState(type).filter(Role::hasFields).isEmpty();
     }
 
     /// Returns whether the type implements an extension interface (one that users may
@@ -227,6 +250,12 @@ final class ClassCollector {
         if (!includedTypes.add(type)) {
             return;
         }
+        typeNames.table().use(type.symbol());
+        // A sealed type needs all its subtypes, even those that are not nested in it.
+        Stream.ofNullable(type.type().getPermittedSubclasses())
+                .flatMap(Arrays::stream)
+                .flatMap(subtype -> modelSource.outermost(subtype).stream())
+                .forEach(subtype -> typeNames.table().use(subtype.symbol()));
         var sealedParentName = layout.sealedParentNames().get(type.name());
         if (sealedParentName != null) {
             modelSource.type(sealedParentName).ifPresent(this::includeType);
@@ -253,79 +282,6 @@ final class ClassCollector {
                                     HostAdapterFile.className(host.role()), host.classCode()));
             codeByClass.put(ServerMainFile.className(layout), serverFile.classCode());
         }
-    }
-
-    private Set<String> usedIdentifiers() {
-        var identifiers = new LinkedHashSet<String>();
-        codeByClass
-                .values()
-                .forEach(classCode ->
-                        identifiers.addAll(IdentifierScanner.identifiersIn(classCode)));
-        sharedMemberCodeByName
-                .values()
-                .forEach(classCode ->
-                        identifiers.addAll(IdentifierScanner.identifiersIn(classCode)));
-        if (codeByClass.values().stream()
-                .anyMatch(classCode -> classCode.contains(modelSource.protocol().name() + "."))) {
-            modelSource.methods().forEach(method -> identifiers.add(method.getNameAsString()));
-            modelSource.homes().stream()
-                    .flatMap(declaringType -> declaringType.fields().stream())
-                    .forEach(field -> identifiers.add(fieldName(field)));
-        }
-        Set.copyOf(identifiers).stream()
-                .flatMap(identifier -> modelSource.imported(identifier).stream())
-                .flatMap(type -> modelSource.outermost(type).stream())
-                .forEach(type -> identifiers.add(type.name()));
-        return identifiers;
-    }
-
-    private void collectSharedMembers(Set<String> identifiers) {
-        for (var declaringType : modelSource.homes()) {
-            collectSharedMembers(declaringType, identifiers);
-        }
-    }
-
-    private void collectSharedMembers(Declared declaringType, Set<String> identifiers) {
-        for (var field : declaringType.fields()) {
-            if (field.getVariables().stream()
-                    .anyMatch(variable -> identifiers.contains(variable.getNameAsString()))) {
-                sharedMemberCodeByName.putIfAbsent(
-                        fieldName(field),
-                        SharedMemberText.copyAsStaticMember(declaringType, field, typeNames));
-            }
-        }
-        for (var method : declaringType.methods()) {
-            if (identifiers.contains(method.getNameAsString())
-                    && !Nodes.same(method, modelSource.setup())) {
-                sharedMemberCodeByName.merge(
-                        method.getNameAsString(),
-                        SharedMemberText.copyAsStaticMember(declaringType, method, typeNames),
-                        (existingCode, overloadCode) ->
-                                existingCode.contains(overloadCode)
-                                        ? existingCode
-                                        : existingCode + "\n\n" + overloadCode);
-            }
-        }
-    }
-
-    private static String fieldName(FieldDeclaration field) {
-        return field.getVariable(0).getNameAsString();
-    }
-
-    private void generateSharedClass() {
-        if (sharedMemberCodeByName.isEmpty()) {
-            return;
-        }
-        var members = new ArrayList<String>();
-        members.add("private %s() {}".formatted(modelSource.protocol().name()));
-        members.addAll(sharedMemberCodeByName.values());
-        codeByClass.put(
-                modelSource.protocol().name(),
-                ("/// Constants and helper methods shared by the hosts.\nfinal class"
-                                + " %s {\n\n%s\n}")
-                        .formatted(
-                                modelSource.protocol().name(),
-                                Indent.allLines(4, String.join("\n\n", members))));
     }
 
     /// Returns the code of every class, by name.

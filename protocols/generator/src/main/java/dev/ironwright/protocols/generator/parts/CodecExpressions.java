@@ -233,14 +233,6 @@ final class CodecExpressions {
 
     /// Returns the shortest name by which the codec's file can refer to the class.
     String shortClassName(Class<?> type) {
-        return layout.qualifiedName(type)
-                .map(generatedName -> generatedName.substring(layout.basePackage().length() + 1))
-                .map(generatedName ->
-                        layout.modelSource().type(type.getSimpleName()).isPresent()
-                                        && layout.roles().stream()
-                                                .noneMatch(role -> role.state().type() == type)
-                                ? type.getSimpleName()
-                                : generatedName)
-                .orElse(type.getSimpleName());
+        return layout.shortName(type);
     }
 }

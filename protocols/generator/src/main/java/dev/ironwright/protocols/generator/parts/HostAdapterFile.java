@@ -65,7 +65,7 @@ record HostAdapterFile(
                         memberTexts.stream()
                                 .map(memberText -> Indent.allLines(4, memberText))
                                 .collect(Collectors.joining("\n\n"))
-                                .replace("Bounds bounds", boundsTypeName() + " bounds"));
+                                .replace("@Bounds@", boundsTypeName()));
     }
 
     private String fieldDeclarations() {
@@ -74,7 +74,7 @@ record HostAdapterFile(
                         ? ""
                         : "\nprivate final %s<%s> received;"
                                 .formatted(receivedPacketsClassName(), messageTypeName());
-        return "private final Local at;\nprivate final Bounds bounds;\nprivate final %s host;%s"
+        return "private final Local at;\nprivate final @Bounds@ bounds;\nprivate final %s host;%s"
                 .formatted(role().host(), receivedPacketsField);
     }
 
@@ -151,7 +151,7 @@ record HostAdapterFile(
                         .collect(Collectors.joining(", "));
         return """
         /// Creates a host in its initial state.
-        %s(Local at, Bounds bounds) {
+        %s(Local at, @Bounds@ bounds) {
             super(at.self());
             this.at = at;
             this.bounds = bounds;
@@ -186,13 +186,13 @@ record HostAdapterFile(
         if (hostCode.sends()) {
             arguments.add("out");
         }
-        if (role().looksAtBounds(boundsTypeName())) {
+        if (role().readsBounds(layout.modelSource())) {
             arguments.add("bounds");
         }
         role().fields().forEach(fieldName -> arguments.add("saved." + fieldName + "()"));
         return """
         /// Restores a host from a snapshot.
-        %s(Local at, Bounds bounds, %s from) throws %s {
+        %s(Local at, @Bounds@ bounds, %s from) throws %s {
             super(at.self(), from);
             this.at = at;
             this.bounds = bounds;

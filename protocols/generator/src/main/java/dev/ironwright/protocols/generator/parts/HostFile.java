@@ -71,8 +71,7 @@ final class HostFile {
             }
         }
         memberTexts.addAll(hostCode.helpers());
-        var stateConversion =
-                new StateConversion(hostCode, typeNames, layout.modelSource().bounds());
+        var stateConversion = new StateConversion(hostCode, typeNames, layout.modelSource());
         memberTexts.addAll(stateConversion.outcomeHandlingMethods());
         if (role.hasFields()) {
             memberTexts.addAll(stateConversion.stateConversionMethods());
@@ -102,7 +101,7 @@ final class HostFile {
             dependencyFields.add(
                     new GeneratedField(typeNames.runtime("Outbox"), role.out(), List.of()));
         }
-        if (role.looksAtBounds(layout.modelSource().bounds())) {
+        if (role.readsBounds(layout.modelSource())) {
             dependencyFields.add(
                     new GeneratedField(layout.modelSource().bounds(), role.bounds(), List.of()));
         }

@@ -1,12 +1,11 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.github.javaparser.ast.ImportDeclaration;
-
-import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.steps.NameTable;
 import dev.ironwright.protocols.generator.steps.Role;
 
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,68 +13,50 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes the imports of a generated file from the identifiers that it uses.
+/// Computes the imports of a generated file. The [NameTable] gives each simple name one meaning
+/// in the whole project, so the names in a file determine its imports.
 final class ImportResolver {
 
     private final ProjectLayout layout;
+    private final NameTable table;
     private final Set<String> runtimeTypeNames;
-    private final Set<String> sharedMemberNames;
     private final Map<String, String> additionalImports;
 
-    /// The model's imports that also apply to generated code.
-    private final List<ImportDeclaration> modelImports;
-
-    /// The qualified names of the single-type imports among them, by simple name.
-    private final Map<String, String> singleTypeImports = new HashMap<>();
-
-    /// @param runtimeTypeNames the simple names of the runtime's types
-    /// @param sharedMemberNames the method and constant names in the class of shared helpers
-    /// @param additionalImports further names that generated code uses
+    /// @param runtimeTypes the simple names of the runtime's types
+    /// @param otherImports further names that generated code uses
     ImportResolver(
             ProjectLayout layout,
-            Set<String> runtimeTypeNames,
-            Set<String> sharedMemberNames,
-            Map<String, String> additionalImports) {
+            NameTable table,
+            Set<String> runtimeTypes,
+            Map<String, String> otherImports) {
         this.layout = layout;
-        this.runtimeTypeNames = runtimeTypeNames;
-        this.sharedMemberNames = sharedMemberNames;
-        this.additionalImports = additionalImports;
-        this.modelImports = applicableImports(layout.modelSource());
-        modelImports.stream()
-                .filter(modelImport ->
-                        !modelImport.isStatic()
-                                && !modelImport.isAsterisk()
-                                && !modelImport.isModule())
-                .forEach(modelImport ->
-                        singleTypeImports.putIfAbsent(
-                                simpleName(modelImport), modelImport.getNameAsString()));
-    }
-
-    /// Returns the model's imports, except those of its own classes, Ironwright and JSpecify.
-    private static List<ImportDeclaration> applicableImports(ModelSource modelSource) {
-        return modelSource.imports().stream()
-                .filter(modelImport -> !modelSource.isOwn(modelImport))
-                .filter(modelImport -> !modelImport.getNameAsString().startsWith("dev.ironwright."))
-                .filter(modelImport -> !modelImport.getNameAsString().startsWith("org.jspecify."))
-                .toList();
+        this.table = table;
+        this.runtimeTypeNames = runtimeTypes;
+        this.additionalImports = otherImports;
     }
 
     /// Returns the source file of a top-level type: its package, its imports and the code.
     String fileWithImports(String topLevelTypeName, String headerComment, String classCode) {
-        var identifiers = IdentifierScanner.identifiersIn(classCode);
-        var imports = new TreeSet<String>();
-        for (var identifier : identifiers) {
-            requiredImport(identifier, topLevelTypeName)
-                    .filter(name -> !name.isEmpty())
-                    .ifPresent(imports::add);
+        var file = layout.basePackage() + "." + topLevelTypeName;
+        var typeImports = new TreeSet<String>();
+        var staticImports = new TreeSet<String>();
+        for (var name : Tokens.unqualifiedNames(classCode)) {
+            typeNamed(name, file)
+                    .filter(it ->
+                            Stream.of("java.lang", layout.basePackage(), file)
+                                    .noneMatch(scope -> it.equals(scope + "." + name)))
+                    .ifPresent(typeImports::add);
+            table.ownerOfImportedMember(name)
+                    .map(this::canonicalName)
+                    .filter(owner -> !owner.equals(file))
+                    .ifPresent(owner -> staticImports.add(owner + "." + name));
         }
-        return "%s\npackage %s;\n\n%s%s%s%s\n"
+        return "%s\npackage %s;\n\n%s%s%s\n"
                 .formatted(
                         headerComment,
                         layout.basePackage(),
-                        importBlock(moduleImports(), "module "),
-                        importBlock(staticImports(identifiers, topLevelTypeName), "static "),
-                        importBlock(imports, ""),
+                        importBlock(staticImports, "static "),
+                        importBlock(typeImports, ""),
                         classCode);
     }
 
@@ -87,108 +68,47 @@ final class ImportResolver {
                         .collect(Collectors.joining("", "", "\n"));
     }
 
-    /// Returns the qualified name that the file must import to use the identifier. Returns an
-    /// empty `Optional` or an empty string if no import is needed.
-    private Optional<String> requiredImport(String identifier, String topLevelTypeName) {
-        return importOfModelType(identifier, topLevelTypeName)
-                .or(() -> Optional.ofNullable(singleTypeImports.get(identifier)))
-                .or(() ->
-                        runtimeTypeNames.contains(identifier)
-                                ? Optional.of(layout.runtimePackage() + "." + identifier)
-                                : Optional.empty())
-                .or(() -> resolveWildcardImport(identifier))
-                .or(() -> Optional.ofNullable(additionalImports.get(identifier)));
-    }
-
-    private Optional<String> importOfModelType(String identifier, String topLevelTypeName) {
-        return layout.modelSource()
-                .type(identifier)
-                .map(type -> {
-                    var qualifiedName = layout.qualifiedName(type);
-                    var isStateRecord =
-                            layout.roleWithState(type).filter(Role::hasFields).isPresent();
-                    var isInScope =
-                            qualifiedName.equals(layout.basePackage() + "." + identifier)
-                                    || layout.topLevelTypeName(type).equals(topLevelTypeName);
-                    return isStateRecord || isInScope ? "" : qualifiedName;
-                })
-                .or(() ->
-                        layout.modelSource()
-                                .imported(identifier)
-                                .flatMap(type -> importOfNestedType(type, topLevelTypeName)));
-    }
-
-    private Optional<String> importOfNestedType(Class<?> type, String topLevelTypeName) {
-        return layout.qualifiedName(type)
-                .map(name ->
-                        name.startsWith(layout.basePackage() + "." + topLevelTypeName + ".")
-                                ? ""
-                                : name);
-    }
-
-    private Set<String> moduleImports() {
-        return modelImports.stream()
-                .filter(ImportDeclaration::isModule)
-                .map(ImportDeclaration::getNameAsString)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private Optional<String> resolveWildcardImport(String identifier) {
-        return Character.isUpperCase(identifier.charAt(0))
-                ? modelImports.stream()
-                        .filter(modelImport -> !modelImport.isStatic() && modelImport.isAsterisk())
-                        .map(modelImport -> modelImport.getNameAsString() + "." + identifier)
-                        .filter(this::classExists)
-                        .findFirst()
-                : Optional.empty();
-    }
-
-    private Set<String> staticImports(Set<String> identifiers, String topLevelTypeName) {
-        var protocolClassName = layout.modelSource().protocol().name();
-        var modelStaticImports =
-                modelImports.stream()
-                        .filter(ImportDeclaration::isStatic)
-                        .filter(element ->
-                                element.isAsterisk() || identifiers.contains(simpleName(element)))
-                        .map(element ->
-                                element.getNameAsString() + (element.isAsterisk() ? ".*" : ""));
-        var sharedHelperImports =
-                identifiers.stream()
-                        .filter(identifier ->
-                                sharedMemberNames.contains(identifier)
-                                        && !topLevelTypeName.equals(protocolClassName))
-                        .map(identifier ->
-                                layout.basePackage() + "." + protocolClassName + "." + identifier);
-        return Stream.of(
-                        modelStaticImports,
-                        sharedHelperImports,
-                        staticImportsFromOtherPackages(identifiers, topLevelTypeName))
-                .flatMap(element -> element)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /// Returns the static imports that the file needs for members of other model classes. Each
-    /// import uses the name that the class has in the generated project.
-    private Stream<String> staticImportsFromOtherPackages(
-            Set<String> identifiers, String topLevelTypeName) {
-        return layout.modelSource().types().stream()
-                .filter(type -> !layout.topLevelTypeName(type).equals(topLevelTypeName))
-                .flatMap(type ->
-                        layout.modelSource()
-                                .staticImports(type, identifiers)
-                                .map(name -> layout.qualifiedName(type) + "." + name));
-    }
-
-    private static String simpleName(ImportDeclaration declaration) {
-        return declaration.getName().getIdentifier();
-    }
-
-    private boolean classExists(String className) {
-        try {
-            var loader = layout.modelSource().protocol().type().getClassLoader();
-            return Class.forName(className, false, loader) != null;
-        } catch (ClassNotFoundException | LinkageError _) {
-            return false;
+    /// Returns the canonical name of the type that a simple name refers to, if any.
+    private Optional<String> typeNamed(String name, String file) {
+        var modelType = layout.modelSource().type(name);
+        if (modelType.isPresent()) {
+            return modelType
+                    .filter(type -> layout.roleWithState(type).filter(Role::hasFields).isEmpty())
+                    .filter(type -> table.usedSymbols().contains(type.symbol()))
+                    .filter(type -> !isInScopeThroughout(type, file))
+                    .map(layout::qualifiedName);
         }
+        return runtimeTypeNames.contains(name)
+                ? Optional.of(layout.runtimePackage() + "." + name)
+                : table.importedType(name)
+                        .map(this::canonicalName)
+                        .or(() -> Optional.ofNullable(additionalImports.get(name)));
+    }
+
+    /// Returns whether the type is nested in the file, and used there only within its parent.
+    private boolean isInScopeThroughout(Declared type, String file) {
+        var name = layout.qualifiedName(type);
+        var parentPrefix = name.substring(0, name.lastIndexOf('.') + 1);
+        return name.startsWith(file + ".")
+                && layout.modelSource().types().stream()
+                        .filter(user -> (layout.qualifiedName(user) + ".").startsWith(file + "."))
+                        .filter(user ->
+                                !(layout.qualifiedName(user) + ".").startsWith(parentPrefix))
+                        .noneMatch(user ->
+                                type.symbol().references().stream()
+                                        .anyMatch(user.symbol()::encloses));
+    }
+
+    private String canonicalName(Symbol type) {
+        if (layout.modelSource().isHome(type)) {
+            return layout.basePackage() + "." + layout.modelSource().protocol().name();
+        }
+        return layout.roles().stream()
+                .filter(role -> role.hasFields() && role.state().symbol().equals(type))
+                .map(role -> layout.basePackage() + "." + role.host())
+                .findFirst()
+                .or(() -> layout.modelSource().type(type).map(layout::qualifiedName))
+                .or(() -> type.owner().map(owner -> canonicalName(owner) + "." + type.name()))
+                .orElse(type.qualifiedName());
     }
 }

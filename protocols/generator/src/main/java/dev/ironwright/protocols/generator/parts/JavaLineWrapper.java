@@ -1,8 +1,13 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Wraps generated Java lines that exceed 100 columns.
 final class JavaLineWrapper {
@@ -13,17 +18,31 @@ final class JavaLineWrapper {
     private JavaLineWrapper() {}
 
     static String wrapLines(String javaSource) {
-        return javaSource
-                .lines()
-                .map(JavaLineWrapper::wrapLine)
-                .collect(Collectors.joining("\n", "", "\n"));
+        var comments = multiLineComments(javaSource);
+        var lines = new ArrayList<String>();
+        int offset = 0;
+        for (var line : javaSource.lines().toList()) {
+            var range = Range.closed(offset, offset + line.length());
+            lines.add(comments.intersects(range) ? line : wrapLine(line));
+            offset += line.length() + 1;
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Returns the offsets of the comments that span lines, which cannot be wrapped line by line.
+    private static RangeSet<Integer> multiLineComments(String code) {
+        RangeSet<Integer> offsets = TreeRangeSet.create();
+        for (var token : Tokens.all(code)) {
+            if (token.category().isComment() && token.text().strip().contains("\n")) {
+                offsets.add(Range.closedOpen(token.begin(), token.end()));
+            }
+        }
+        return offsets;
     }
 
     private static String wrapLine(String line) {
         var strippedLine = line.strip();
-        if (line.length() <= MAX_LINE_WIDTH
-                || strippedLine.startsWith("//")
-                || strippedLine.contains("\"\"\"")) {
+        if (line.length() <= MAX_LINE_WIDTH || strippedLine.startsWith("//")) {
             return line;
         }
         int indentWidth = line.length() - line.stripLeading().length();
@@ -46,7 +65,7 @@ final class JavaLineWrapper {
     private static String breakLine(String text, int indentWidth) {
         var segments = splitAtBestBreak(text, MAX_LINE_WIDTH - indentWidth - CONTINUATION_INDENT);
         if (segments.size() == 1) {
-            var listElements = BracketDepths.of(text).splitAfter(text, ", ");
+            var listElements = BracketDepths.of(text).splitAfter(", ");
             return " ".repeat(indentWidth)
                     + String.join("\n" + " ".repeat(indentWidth), listElements);
         }
@@ -68,29 +87,28 @@ final class JavaLineWrapper {
         var bracketDepths = BracketDepths.of(text);
         if (text.matches("(public )?((sealed|final|static) )*(interface|record|class|enum) .*")) {
             var headerSegments =
-                    bracketDepths.splitBefore(
-                            text, List.of(" extends ", " implements ", " permits "));
+                    bracketDepths.splitBefore(List.of(" extends ", " implements ", " permits "));
             if (headerSegments.size() > 1) {
                 return headerSegments;
             }
         }
-        var throwsSegments = bracketDepths.splitBefore(text, List.of(" throws "));
+        var throwsSegments = bracketDepths.splitBefore(List.of(" throws "));
         if (throwsSegments.size() == 2
                 && throwsSegments.getFirst().length() <= maxWidth + CONTINUATION_INDENT) {
             return throwsSegments;
         }
-        var assignmentSegments = bracketDepths.splitAfter(text, " = ");
+        var assignmentSegments = bracketDepths.splitAfter(" = ");
         if (assignmentSegments.size() == 2 && assignmentSegments.getLast().length() <= maxWidth) {
             return assignmentSegments;
         }
         for (var operators :
                 List.of(List.of(" ? ", " : "), List.of(" || "), List.of(" && "), List.of(" + "))) {
-            var segments = bracketDepths.splitBefore(text, operators);
+            var segments = bracketDepths.splitBefore(operators);
             if (segments.size() > 1) {
                 return segments;
             }
         }
-        var callChainSegments = bracketDepths.splitCallChain(text);
+        var callChainSegments = bracketDepths.splitCallChain();
         return callChainSegments.size() > 2
                 ? callChainSegments
                 : splitArguments(text, bracketDepths, maxWidth);
@@ -100,7 +118,7 @@ final class JavaLineWrapper {
     /// line.
     private static List<String> splitArguments(
             String text, BracketDepths bracketDepths, int maxWidth) {
-        int openParenIndex = bracketDepths.indexOfLastArgumentList(text);
+        int openParenIndex = bracketDepths.lastArgumentList();
         if (openParenIndex < 0) {
             return List.of(text);
         }
@@ -111,7 +129,7 @@ final class JavaLineWrapper {
         }
         var segments = new ArrayList<String>();
         segments.add(callPrefix);
-        segments.addAll(BracketDepths.of(argumentsText).splitAfter(argumentsText, ", "));
+        segments.addAll(BracketDepths.of(argumentsText).splitAfter(", "));
         return segments;
     }
 }

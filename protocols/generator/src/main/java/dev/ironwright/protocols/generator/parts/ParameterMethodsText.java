@@ -1,9 +1,8 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.github.javaparser.ast.expr.StringLiteralExpr;
-
 import dev.ironwright.protocols.Running;
 import dev.ironwright.protocols.Tuning;
+import dev.ironwright.protocols.generator.source.Escapes;
 import dev.ironwright.protocols.model.BoundsType;
 
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ final class ParameterMethodsText {
         var legacyDefaultEntries = new ArrayList<String>();
         for (var component :
                 boundsType.parameters().orElse(boundsType.record()).getRecordComponents()) {
-            var nameLiteral = toStringLiteral(component.getName());
+            var nameLiteral = Escapes.literal(component.getName());
             if (component.isAnnotationPresent(Tuning.class)) {
                 tuningParameterNames.add(nameLiteral);
             }
@@ -27,7 +26,7 @@ final class ParameterMethodsText {
                 legacyDefaultEntries.add(
                         "Map.entry(%s, %s)"
                                 .formatted(
-                                        nameLiteral, toStringLiteral(runningAnnotation.before())));
+                                        nameLiteral, Escapes.literal(runningAnnotation.before())));
             }
         }
         return """
@@ -44,9 +43,5 @@ final class ParameterMethodsText {
                 .formatted(
                         String.join(", ", tuningParameterNames),
                         String.join(", ", legacyDefaultEntries));
-    }
-
-    private static String toStringLiteral(String text) {
-        return new StringLiteralExpr().setString(text).toString();
     }
 }

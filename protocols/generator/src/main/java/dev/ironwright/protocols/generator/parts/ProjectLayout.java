@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.steps.Role;
@@ -101,11 +102,6 @@ record ProjectLayout(
                 .orElse(basePackage + "." + parentName);
     }
 
-    /// Returns the name of the top-level type whose file contains this type.
-    String topLevelTypeName(Declared type) {
-        return qualifiedName(type).substring(basePackage.length() + 1).split("\\.", 2)[0];
-    }
-
     /// Returns the subtypes that are nested in the named sealed interface.
     List<Declared> nestedSubtypes(String sealedTypeName) {
         return modelSource.types().stream()
@@ -124,6 +120,25 @@ record ProjectLayout(
                 .flatMap(outerClass ->
                         generatedEnclosingType(outerClass)
                                 .map(name -> name + "." + type.getSimpleName()));
+    }
+
+    /// Returns the name of a model class relative to the project's package, or the simple name of
+    /// any other class.
+    String relativeName(Class<?> type) {
+        return qualifiedName(type)
+                .map(name -> name.substring(basePackage.length() + 1))
+                .orElseGet(() ->
+                        type.getPackageName().equals(Message.class.getPackageName())
+                                ? Role.supportClassName(type.getSimpleName(), modelSource, roles)
+                                : type.getSimpleName());
+    }
+
+    /// Returns the shortest name by which a file with imports can refer to the class.
+    String shortName(Class<?> type) {
+        return findDeclaration(modelSource, type)
+                .filter(it -> roleWithState(it).isEmpty())
+                .map(Declared::name)
+                .orElseGet(() -> relativeName(type));
     }
 
     /// Returns the name of the generated class that holds the types nested in the model class

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.generator.compile.ExactText;
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.steps.ActionText;
 import dev.ironwright.protocols.generator.steps.HostCode;
@@ -38,7 +39,7 @@ public final class Projects {
         this.modelSource = modelSource;
         this.classCollector = classCollector;
         this.layout = classCollector.layout();
-        this.runtimeFiles = new RuntimeFiles(layout);
+        this.runtimeFiles = new RuntimeFiles(layout, classCollector.typeNames());
         this.modelTitle = modelTitle;
         this.boundsExpression = boundsExpression;
         this.instance = instance;
@@ -82,8 +83,8 @@ public final class Projects {
         var importResolver =
                 new ImportResolver(
                         layout,
+                        classCollector.typeNames().table(),
                         runtimeFiles.classNames(),
-                        classCollector.sharedMemberNames(),
                         ServerMainFile.IMPORTS_BY_SIMPLE_NAME);
         addOverflowChecks(codeByClass, importResolver);
         codeByClass.forEach((className, classCode) ->
@@ -164,9 +165,8 @@ public final class Projects {
         var identifiers = new LinkedHashSet<String>();
         codeByClass
                 .values()
-                .forEach(classCode ->
-                        identifiers.addAll(IdentifierScanner.identifiersIn(classCode)));
-        identifiers.add("Outbox");
+                .forEach(classCode -> identifiers.addAll(Tokens.unqualifiedNames(classCode)));
+        identifiers.add(classCollector.typeNames().runtime("Outbox"));
         if (!classCollector.implementationsByService().isEmpty()) {
             // A custom class may need any of them.
             identifiers.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
@@ -189,8 +189,8 @@ public final class Projects {
         var importResolver =
                 new ImportResolver(
                         layout,
+                        classCollector.typeNames().table(),
                         runtimeFiles.classNames(),
-                        Set.of(),
                         CodecTestFile.IMPORTS_BY_SIMPLE_NAME);
         var path =
                 "src/test/java/" + layout.basePackage() + "/" + codecTestFile.className() + ".java";
@@ -222,14 +222,25 @@ public final class Projects {
         while (lines.get(firstLineIndex - 1).strip().startsWith("///")) {
             firstLineIndex--;
         }
+        var code = String.join("\n", lines.subList(signatureLineIndex, lines.size()));
         // A verbatim action consists of a method and a record.
-        int remainingClosingBraces = action.rule().isEmpty() ? 1 : 2;
-        int lastLineIndex = signatureLineIndex;
-        while (!lines.get(lastLineIndex).equals("    }") || --remainingClosingBraces > 0) {
-            lastLineIndex++;
-        }
+        var end = endOfBlocks(code, action.rule().isEmpty() ? 1 : 2);
+        int lastLineIndex = signatureLineIndex + (int) code.substring(0, end).lines().count() - 1;
         return new Project.Method(
                 className, action.name(), path, firstLineIndex + 1, lastLineIndex + 1);
+    }
+
+    /// Returns the offset after the given number of top-level blocks.
+    private static int endOfBlocks(String code, int blockCount) {
+        int depth = 0;
+        int remainingBlocks = blockCount;
+        for (var token : Tokens.significant(code)) {
+            depth += token.is("{") ? 1 : 0;
+            if (token.is("}") && --depth == 0 && --remainingBlocks == 0) {
+                return token.end();
+            }
+        }
+        throw new IllegalStateException("unbalanced braces in generated code: " + code);
     }
 
     private static boolean isSignatureLine(String line, ActionText action) {

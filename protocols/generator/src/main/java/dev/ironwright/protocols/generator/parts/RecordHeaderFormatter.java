@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
-import java.util.regex.Matcher;
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+
 import java.util.regex.Pattern;
 
 /// Joins a record header onto one line if it fits after its annotations were removed.
@@ -14,13 +15,13 @@ final class RecordHeaderFormatter {
     private RecordHeaderFormatter() {}
 
     static String joinRecordHeader(String declaration) {
-        var headerMatcher = RECORD_HEADER.matcher(declaration);
-        if (!headerMatcher.find() || headerMatcher.group().contains("//")) {
+        var headerMatcher = RECORD_HEADER.matcher(Tokens.masked(declaration));
+        if (!headerMatcher.find() || headerMatcher.group().contains("#")) {
             return declaration;
         }
         var joinedHeader = headerMatcher.group().replaceAll("\\s*\n\\s*", " ").replace("( ", "(");
         return joinedHeader.length() + "public ".length() <= MAX_LINE_WIDTH
-                ? headerMatcher.replaceFirst(Matcher.quoteReplacement(joinedHeader))
+                ? joinedHeader + declaration.substring(headerMatcher.end())
                 : declaration;
     }
 }

@@ -78,7 +78,7 @@ final class ReplicaViewText {
                                 "@members@",
                                 methodNames.contains("members") ? MEMBERS_METHOD_TEMPLATE : "")
                         .replace("@runtime@", "dev.ironwright.runtime.")
-                        .replace("@Rules@", replicationRulesClass.getSimpleName())
+                        .replace("@Rules@", adapterFile.layout().shortName(replicationRulesClass))
                         .replace("@State@", adapterFile.typeNames().state(role))
                         .replace("@HostId@", adapterFile.typeNames().runtime("HostId"))
                         .replace(

@@ -1,43 +1,25 @@
 package dev.ironwright.protocols.generator.parts;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
+
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+import dev.ironwright.protocols.generator.source.SupportTypes;
+import dev.ironwright.protocols.generator.steps.TypeNames;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Supplies the sources of the support classes, such as `Packet`, that generated hosts use.
 final class RuntimeFiles {
-
-    private static final List<String> TEMPLATE_CLASS_NAMES =
-            List.of(
-                    "HostId",
-                    "Local",
-                    "Message",
-                    "Packet",
-                    "Inbox",
-                    "Outbox",
-                    "Step",
-                    "Choice",
-                    "Outcome",
-                    "Rule",
-                    "ByteWriter",
-                    "ByteReader",
-                    "ByteStrings",
-                    "MalformedMessageException",
-                    "SeededChoice",
-                    "AbstractHost",
-                    "Parameters",
-                    "Received",
-                    "Conversation",
-                    "ConversationSession",
-                    "Clock");
 
     private static final String TEMPLATE_FOLDER = "/dev/ironwright/protocols/generator/runtime/";
     private static final String API_SOURCE_FOLDER =
@@ -48,50 +30,72 @@ final class RuntimeFiles {
     /// The classes that the checker runs too, each with the resource folder of its source.
     private static final Map<String, String> FOLDER_BY_SHARED_CLASS =
             ImmutableMap.of(
-                    "Exact", API_SOURCE_FOLDER + "model/",
-                    "KeyValueRequest", API_SOURCE_FOLDER,
-                    "SessionTable", API_SOURCE_FOLDER,
-                    "ValueOrder", COLLECTIONS_SOURCE_FOLDER,
-                    "SortingIterator", COLLECTIONS_SOURCE_FOLDER,
-                    "StableSet", COLLECTIONS_SOURCE_FOLDER,
-                    "StableMap", COLLECTIONS_SOURCE_FOLDER,
-                    "StableHashSet", COLLECTIONS_SOURCE_FOLDER,
-                    "StableHashMap", COLLECTIONS_SOURCE_FOLDER);
+                    "Exact",
+                    API_SOURCE_FOLDER + "model/",
+                    "KeyValueRequest",
+                    API_SOURCE_FOLDER,
+                    "SessionTable",
+                    API_SOURCE_FOLDER,
+                    "Network",
+                    API_SOURCE_FOLDER,
+                    "ValueOrder",
+                    COLLECTIONS_SOURCE_FOLDER,
+                    "SortingIterator",
+                    COLLECTIONS_SOURCE_FOLDER,
+                    "StableSet",
+                    COLLECTIONS_SOURCE_FOLDER,
+                    "StableMap",
+                    COLLECTIONS_SOURCE_FOLDER,
+                    "StableHashSet",
+                    COLLECTIONS_SOURCE_FOLDER,
+                    "StableHashMap",
+                    COLLECTIONS_SOURCE_FOLDER);
+
+    private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     /// The source of each file by the name of its class.
     private final Map<String, String> sourcesByClassName = new LinkedHashMap<>();
 
-    RuntimeFiles(ProjectLayout layout) {
-        var classNames = Iterables.concat(TEMPLATE_CLASS_NAMES, FOLDER_BY_SHARED_CLASS.keySet());
-        for (var className : classNames) {
-            var sourceText = readSource(className);
-            for (var referencedClassName : classNames) {
-                if (layout.modelSource().type(referencedClassName).isPresent()) {
-                    sourceText =
-                            sourceText.replaceAll(
-                                    "\\b" + referencedClassName + "\\b",
-                                    "Host" + referencedClassName);
-                }
+    RuntimeFiles(ProjectLayout layout, TypeNames types) {
+        var names = new LinkedHashSet<>(SupportTypes.STANDARD);
+        types.table().usedSymbols().forEach(it -> SupportTypes.replacing(it).ifPresent(names::add));
+        var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
+        for (var name : names) {
+            var text = readSource(name);
+            if (hasClashes) {
+                text =
+                        SIMPLE_NAME
+                                .matcher(text)
+                                .replaceAll(it ->
+                                        names.contains(it.group())
+                                                ? types.runtime(it.group())
+                                                : it.group());
             }
-            var generatedName =
-                    layout.modelSource().type(className).isPresent()
-                            ? "Host" + className
-                            : className;
             sourcesByClassName.put(
-                    generatedName, "package " + layout.runtimePackage() + ";\n\n" + sourceText);
+                    types.runtime(name), "package " + layout.runtimePackage() + ";\n\n" + text);
         }
     }
 
     private static String readSource(String className) {
         var resourceFolder = FOLDER_BY_SHARED_CLASS.get(className);
         if (resourceFolder == null) {
-            return readResource(TEMPLATE_FOLDER + className + ".java");
+            return SupportTypes.ENUMS.stream()
+                    .filter(type -> type.getSimpleName().equals(className))
+                    .findFirst()
+                    .map(RuntimeFiles::enumText)
+                    .orElseGet(() -> readResource(TEMPLATE_FOLDER + className + ".java"));
         }
         return readResource(resourceFolder + className + ".java")
                 // Generated projects do not depend on JSpecify.
                 .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "")
                 // This comment starts a class's last members, which servers must not have.
                 .replaceFirst("(?s)\\s+// Checker only:.*", "\n}\n");
+    }
+
+    private static String enumText(Class<?> type) {
+        var constants = Arrays.stream(type.getEnumConstants()).map(it -> ((Enum<?>) it).name());
+        return "/// The constants of the modelling API's enum.\npublic enum %s {\n    %s\n}\n"
+                .formatted(type.getSimpleName(), constants.collect(Collectors.joining(",\n    ")));
     }
 
     private static String readResource(String path) {
@@ -121,7 +125,7 @@ final class RuntimeFiles {
                 if (referencedNames.contains(sourceEntry.getKey())
                         && !requiredFiles.containsKey(sourceEntry.getKey())) {
                     requiredFiles.put(sourceEntry.getKey(), sourceEntry.getValue());
-                    referencedNames.addAll(IdentifierScanner.identifiersIn(sourceEntry.getValue()));
+                    referencedNames.addAll(Tokens.unqualifiedNames(sourceEntry.getValue()));
                     hasAddedFile = true;
                 }
             }

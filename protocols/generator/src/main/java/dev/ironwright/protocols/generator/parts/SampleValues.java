@@ -160,10 +160,6 @@ final class SampleValues {
     }
 
     private String shortClassName(Class<?> type) {
-        return layout.modelSource().type(type.getSimpleName()).isPresent()
-                ? type.getSimpleName()
-                : layout.qualifiedName(type)
-                        .map(name -> name.substring(layout.basePackage().length() + 1))
-                        .orElse(type.getSimpleName());
+        return layout.shortName(type);
     }
 }

@@ -1,13 +1,13 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.github.javaparser.ast.expr.ClassExpr;
-import com.github.javaparser.ast.expr.MethodCallExpr;
-
 import dev.ironwright.protocols.Clients;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Programs;
+import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Escapes;
 import dev.ironwright.protocols.generator.source.Indent;
+import dev.ironwright.protocols.generator.steps.HostsCall;
 import dev.ironwright.protocols.generator.steps.Names;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.generator.steps.TypeNames;
@@ -49,7 +49,12 @@ record ServerMainFile(
                     Map.entry("NumberedSession", RUNTIME_PACKAGE_PREFIX + "NumberedSession"));
 
     static String className(ProjectLayout layout) {
-        return layout.modelSource().protocol().name() + "Server";
+        var name = layout.modelSource().protocol().name();
+        var usedNames =
+                layout.modelSource().types().stream()
+                        .map(Declared::name)
+                        .collect(Collectors.toSet());
+        return Names.pick(usedNames, name + "Server", name + "ServerMain");
     }
 
     String classCode() {
@@ -115,22 +120,11 @@ record ServerMainFile(
     /// of each such bound to its role.
     private Map<String, Role> hostCountBounds() {
         var rolesByCountBound = new HashMap<String, Role>();
-        var boundsParameterName = layout.modelSource().setup().getParameter(0).getNameAsString();
-        for (var call : layout.modelSource().setup().findAll(MethodCallExpr.class)) {
-            if (call.getNameAsString().equals("hosts")
-                    && call.getArguments().size() == 3
-                    && call.getArgument(0) instanceof ClassExpr roleClassLiteral
-                    && call.getArgument(1) instanceof MethodCallExpr countAccessorCall
-                    && countAccessorCall
-                            .getScope()
-                            .filter(scope -> scope.toString().equals(boundsParameterName))
-                            .isPresent()) {
-                layout.roles().stream()
-                        .filter(role ->
-                                role.state().name().equals(roleClassLiteral.getTypeAsString()))
-                        .forEach(role ->
-                                rolesByCountBound.put(countAccessorCall.getNameAsString(), role));
-            }
+        for (var role : layout.roles()) {
+            HostsCall.of(layout.modelSource(), role)
+                    .forEach(call ->
+                            call.countBound()
+                                    .ifPresent(bound -> rolesByCountBound.put(bound, role)));
         }
         return rolesByCountBound;
     }
@@ -148,12 +142,15 @@ record ServerMainFile(
         var defaultsText =
                 settableBounds().stream()
                         .map(bound ->
-                                "\"%s=%s\""
-                                        .formatted(
-                                                bound.name(),
-                                                serverDefaults.containsKey(bound.name())
-                                                        ? serverDefaults.get(bound.name())
-                                                        : formatSetting(boundValues, bound.name())))
+                                Escapes.literal(
+                                        "%s=%s"
+                                                .formatted(
+                                                        bound.name(),
+                                                        serverDefaults.containsKey(bound.name())
+                                                                ? serverDefaults.get(bound.name())
+                                                                : formatSetting(
+                                                                        boundValues,
+                                                                        bound.name()))))
                         .collect(Collectors.joining(", "));
         return "private static final %s PARAMETERS = %s.of(%s);"
                 .formatted(
@@ -172,7 +169,7 @@ record ServerMainFile(
         return """
         @Override
         public String protocol() {
-            return "%s";
+            return %s;
         }
 
         @Override
@@ -196,7 +193,7 @@ record ServerMainFile(
         }\
         """
                 .formatted(
-                        modelTitle,
+                        Escapes.literal(modelTitle),
                         serverRoles().stream()
                                 .map(role -> "\"" + roleName(role) + "\"")
                                 .collect(Collectors.joining(", ")),
@@ -328,11 +325,8 @@ record ServerMainFile(
             return "text -> text";
         }
         if (type.isEnum()) {
-            var name = layout.qualifiedName(type).orElseThrow();
             return "%s.constant(%s.class)"
-                    .formatted(
-                            parametersClassName(),
-                            name.substring(layout.basePackage().length() + 1));
+                    .formatted(parametersClassName(), layout.relativeName(type));
         }
         return type == int.class || type == Integer.class
                 ? "%s.int32(%s, %s)"
@@ -387,7 +381,7 @@ record ServerMainFile(
                         .replace("@Server@", className(layout))
                         .replace("@ConversationSession@", typeNames.runtime("ConversationSession"))
                         .replace("@Root@", messageTypes.rootInterfaceName())
-                        .replace("@Conversation@", clientPrograms.conversation().getSimpleName())
+                        .replace("@Conversation@", layout.shortName(clientPrograms.conversation()))
                         .replace("@Codec@", CodecFile.className(layout)));
     }
 

@@ -4,6 +4,8 @@ import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.FieldDeclaration;
+import com.github.javaparser.ast.body.InitializerDeclaration;
+import com.github.javaparser.ast.expr.MarkerAnnotationExpr;
 
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Doc;
@@ -39,7 +41,17 @@ final class SharedMemberText {
                         member,
                         node -> replacementFor(member, node, typeNames));
         var lines = new ArrayList<>(Doc.of(member).commentWithTags());
-        var isConstant = declaringType.type().isInterface() && member instanceof FieldDeclaration;
+        if (member instanceof InitializerDeclaration initializer) {
+            return "static "
+                    + Indent.stripContinuationLines(
+                            Edits.apply(declaringType.text(), initializer.getBody(), typeNames),
+                            declaringType.text().indent(member));
+        }
+        var isConstant =
+                declaringType.type().isInterface()
+                        && member instanceof FieldDeclaration field
+                        && field.getModifiers().stream()
+                                .noneMatch(it -> it.getKeyword() == Modifier.Keyword.FINAL);
         lines.add(
                 (isConstant ? "static final " : "static ")
                         + Indent.stripContinuationLines(
@@ -49,6 +61,12 @@ final class SharedMemberText {
 
     private static Optional<String> replacementFor(
             BodyDeclaration<?> member, Node node, TypeNames typeNames) {
+        if (node instanceof MarkerAnnotationExpr annotation
+                && Nodes.same(node.getParentNode().orElseThrow(), member)
+                && annotation.getName().getIdentifier().equals("Override")) {
+            // A static method overrides nothing.
+            return Optional.of("");
+        }
         return node instanceof Modifier modifier
                         && Nodes.same(modifier.getParentNode().orElseThrow(), member)
                         && OMITTED_MODIFIERS.contains(modifier.getKeyword())

@@ -26,14 +26,12 @@ record SingleLineBlock(String openingText, List<String> statements, String closi
     /// Parses the outermost block of a line, if the line contains a complete one.
     static Optional<SingleLineBlock> parse(String line) {
         var bracketDepths = BracketDepths.of(line);
-        int openingBraceIndex = bracketDepths.indexOfOpeningBrace(line, 0);
+        int openingBraceIndex = bracketDepths.openingBrace(0);
         int closingBraceIndex =
-                openingBraceIndex < 0
-                        ? -1
-                        : bracketDepths.indexOfClosingBrace(line, openingBraceIndex);
+                openingBraceIndex < 0 ? -1 : bracketDepths.closingBrace(openingBraceIndex);
         if (closingBraceIndex < 0
                 || ARRAY_INITIALIZER_PREFIX
-                        .matcher(line.substring(0, openingBraceIndex))
+                        .matcher(bracketDepths.maskedText().substring(0, openingBraceIndex))
                         .matches()) {
             return Optional.empty();
         }
@@ -52,7 +50,7 @@ record SingleLineBlock(String openingText, List<String> statements, String closi
         var statements = new ArrayList<String>();
         int statementStart = 0;
         for (int i = 0; i < blockBody.length(); i++) {
-            if (bracketDepths.depthAt(i) == 0 && endsStatement(blockBody, i)) {
+            if (bracketDepths.depthAt(i) == 0 && endsStatement(bracketDepths.maskedText(), i)) {
                 statements.add(blockBody.substring(statementStart, i + 1).strip());
                 statementStart = i + 1;
             }

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.steps.HostCode;
 import dev.ironwright.protocols.generator.steps.TypeNames;
 
@@ -11,8 +12,7 @@ import java.util.stream.Collectors;
 /// record.
 ///
 /// @param typeNames the type names inside the host class
-/// @param boundsTypeName the name of the bounds type
-record StateConversion(HostCode hostCode, TypeNames typeNames, String boundsTypeName) {
+record StateConversion(HostCode hostCode, TypeNames typeNames, ModelSource model) {
 
     /// Returns the `perform` and `startOf` methods, each only if the host calls it.
     List<String> outcomeHandlingMethods() {
@@ -61,8 +61,8 @@ record StateConversion(HostCode hostCode, TypeNames typeNames, String boundsType
             parameters.add(outboxParameter());
             constructorArguments.add(role.out());
         }
-        if (role.looksAtBounds(boundsTypeName)) {
-            parameters.add(boundsTypeName + " " + role.bounds());
+        if (role.readsBounds(model)) {
+            parameters.add(model.bounds() + " " + role.bounds());
             constructorArguments.add(role.bounds());
         }
         var recursiveCallArguments = new ArrayList<>(constructorArguments);

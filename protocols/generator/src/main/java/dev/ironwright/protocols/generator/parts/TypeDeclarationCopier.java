@@ -3,20 +3,18 @@ package dev.ironwright.protocols.generator.parts;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
-import com.github.javaparser.ast.body.CallableDeclaration;
 import com.github.javaparser.ast.body.CompactConstructorDeclaration;
 import com.github.javaparser.ast.body.ConstructorDeclaration;
-import com.github.javaparser.ast.body.FieldDeclaration;
-import com.github.javaparser.ast.body.MethodDeclaration;
-import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.comments.Comment;
 import com.github.javaparser.ast.expr.SimpleName;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbols;
 import dev.ironwright.protocols.generator.steps.HostMembers;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.generator.steps.TypeNames;
@@ -62,7 +60,8 @@ record TypeDeclarationCopier(
         return "/// The messages of the protocol.\npublic sealed interface "
                 + withNestedSubtypes(
                         messageTypes.rootInterfaceName()
-                                + " extends Message"
+                                + " extends "
+                                + typeNames.runtime("Message")
                                 + permitsClause
                                 + " {}",
                         nestedSubtypes);
@@ -90,29 +89,10 @@ record TypeDeclarationCopier(
                         node ->
                                 isOneOf(node, movedMembers)
                                         ? Optional.of("")
-                                        : renameStateType(role, node));
+                                        : replacementFor(role.state(), node));
         return "/// An immutable copy of this host's state.\n"
                 + Indent.stripContinuationLines(
                         recordSource, role.state().text().indent(role.state().node()));
-    }
-
-    private Optional<String> renameStateType(Role role, Node node) {
-        var declaration = role.state().node();
-        var isStateTypeName =
-                Nodes.same(node, declaration.getName())
-                        || node instanceof SimpleName name
-                                && name.getIdentifier().equals(role.state().name())
-                                && name.getParentNode().orElseThrow()
-                                        instanceof CallableDeclaration;
-        return isStateTypeName || isCompactConstructorName(role, node)
-                ? Optional.of(role.stateType())
-                : replacementFor(role.state(), node);
-    }
-
-    private static boolean isCompactConstructorName(Role role, Node node) {
-        return node instanceof SimpleName name
-                && name.getIdentifier().equals(role.state().name())
-                && name.getParentNode().orElseThrow() instanceof CompactConstructorDeclaration;
     }
 
     private static boolean isOneOf(Node node, List<BodyDeclaration<?>> members) {
@@ -138,11 +118,10 @@ record TypeDeclarationCopier(
     }
 
     private Optional<String> replacementFor(Declared type, Node node) {
-        if (node instanceof Modifier modifier && isPrivateButUsedOutside(type, modifier)) {
-            return Optional.of("");
-        }
+
         if (node instanceof SimpleName name && isRecordConstructorName(type, name)) {
-            return Optional.of("public " + name.getIdentifier());
+            var modifier = packageLayout.roleWithState(type).isPresent() ? "" : "public ";
+            return typeNames.replace(name).map(it -> modifier + it);
         }
         if (node instanceof Modifier modifier && isConstructorAccessModifier(type, modifier)) {
             return Optional.of("");
@@ -156,7 +135,7 @@ record TypeDeclarationCopier(
         }
         var isMessageSupertype =
                 node instanceof ClassOrInterfaceType typeReference
-                        && typeReference.getNameAsString().equals("Message")
+                        && Symbols.isApi(typeReference, "Message")
                         && Nodes.same(typeReference.getParentNode().orElseThrow(), type.node());
         return isMessageSupertype && messageTypes.extendsGeneratedRoot(type)
                 ? Optional.of(messageTypes.rootInterfaceName())
@@ -181,26 +160,6 @@ record TypeDeclarationCopier(
                 && isOwnConstructor(type, modifier.getParentNode().orElseThrow());
     }
 
-    /// Returns whether the modifier is `private` on a member that another type uses. Such a
-    /// member would be inaccessible in generated code, where each type has its own file.
-    private boolean isPrivateButUsedOutside(Declared type, Modifier modifier) {
-        return modifier.getKeyword() == Modifier.Keyword.PRIVATE
-                && modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member
-                && declaredNames(member)
-                        .anyMatch(memberName ->
-                                packageLayout.modelSource().isUsedOutside(type.node(), memberName));
-    }
-
-    private static Stream<String> declaredNames(BodyDeclaration<?> member) {
-        return switch (member) {
-            case MethodDeclaration method -> Stream.of(method.getNameAsString());
-            case FieldDeclaration field ->
-                    field.getVariables().stream().map(VariableDeclarator::getNameAsString);
-            case ConstructorDeclaration constructor -> Stream.of(constructor.getNameAsString());
-            default -> Stream.empty();
-        };
-    }
-
     /// Returns the declaration text with a `permits` clause if the sealed type has a subtype
     /// that is not nested in it, and without one otherwise.
     private String withPermits(
@@ -209,7 +168,7 @@ record TypeDeclarationCopier(
         if (!type.type().isSealed() || type.type().isEnum()) {
             return declarationText;
         }
-        var withoutPermits = declarationText.replaceFirst("\\s*\\bpermits\\b[^{]*", " ");
+
         var nestedTypes =
                 Stream.concat(
                                 Arrays.stream(type.type().getDeclaredClasses()),
@@ -217,7 +176,7 @@ record TypeDeclarationCopier(
                         .collect(Collectors.toSet());
         var permittedTypes = Arrays.asList(type.type().getPermittedSubclasses());
         if (nestedTypes.containsAll(permittedTypes)) {
-            return withoutPermits;
+            return withPermitsClause(declarationText, "");
         }
         var permittedNames =
                 permittedTypes.stream()
@@ -225,7 +184,23 @@ record TypeDeclarationCopier(
                         .flatMap(Optional::stream)
                         .map(name -> name.substring(packageLayout.basePackage().length() + 1))
                         .collect(Collectors.joining(", "));
-        return withoutPermits.replaceFirst("\\s*\\{", " permits " + permittedNames + " {");
+        return withPermitsClause(declarationText, "permits " + permittedNames + " ");
+    }
+
+    /// Replaces the `permits` clause of a sealed type's header, if any, with the given text.
+    private static String withPermitsClause(String declaration, String clause) {
+        var tokens = Tokens.significant(declaration);
+        var brace = tokens.stream().filter(it -> it.is("{")).findFirst().orElseThrow();
+        var end =
+                tokens.stream()
+                        .filter(it -> it.is("{") || it.is("permits"))
+                        .findFirst()
+                        .orElseThrow();
+        var header = declaration.substring(0, end.begin());
+        var endsWithComment = Tokens.masked(header).stripTrailing().endsWith("#");
+        return (endsWithComment ? header : header.stripTrailing() + " ")
+                + clause
+                + declaration.substring(brace.begin());
     }
 
     private String withNestedSubtypes(String declarationText, List<Declared> nestedSubtypes) {

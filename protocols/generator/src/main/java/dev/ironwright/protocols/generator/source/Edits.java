@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.source;
 
 import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.BodyDeclaration;
 
 import java.util.Comparator;
 import java.util.Map;
@@ -41,8 +42,15 @@ public final class Edits {
     private void collectReplacements(Node node) {
         var replacement = replacementRule.replace(node);
         if (replacement.isPresent()) {
-            replacements.put(
-                    new Span(sourceText.begin(node), sourceText.end(node)), replacement.get());
+            // A deleted declaration takes its comment with it.
+            var comment =
+                    node.getComment()
+                            .filter(it ->
+                                    replacement.get().isEmpty()
+                                            && node instanceof BodyDeclaration
+                                            && sourceText.begin(it) < sourceText.begin(node));
+            var begin = comment.map(sourceText::begin).orElse(sourceText.begin(node));
+            replacements.put(new Span(begin, sourceText.end(node)), replacement.get());
         } else {
             node.getComment().ifPresent(this::collectReplacements);
             node.getChildNodes().stream()

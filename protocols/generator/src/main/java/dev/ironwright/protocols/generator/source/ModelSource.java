@@ -10,37 +10,34 @@ import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.body.TypeDeclaration;
-import com.github.javaparser.ast.expr.SimpleName;
 
+import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
 
-import java.lang.reflect.Member;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A model together with its parsed source files.
+/// A model together with its parsed source files, whose names are resolved to [Symbols].
 ///
-/// @param homes the protocol class and the model interfaces that it implements
+/// @param homes the protocol class and its supertypes in the model
 /// @param types the types nested directly in `homes`, and the other top-level types
 /// @param imports the imports of all files
 public record ModelSource(
         Model model, List<Declared> homes, List<Declared> types, List<ImportDeclaration> imports) {
 
-    /// Parses the files of a model.
+    /// Parses and resolves the files of a model.
     ///
     /// @throws Ungeneratable if no file declares the protocol class, or a file does not parse
     public static ModelSource read(Model model, List<SourceFile> files) {
@@ -50,23 +47,45 @@ public record ModelSource(
                                 .setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_25));
         var topLevelTypes = new ArrayList<Declared>();
         var imports = new ArrayList<ImportDeclaration>();
-        for (var file : files) {
+        var units = new LinkedHashMap<SourceFile, CompilationUnit>();
+        for (var original : files) {
+            var file = new SourceFile(original.name(), Escapes.normalize(original.text()));
             var compilationUnit = parse(parser, file);
+            compilationUnit.setData(Text.OF_FILE, Text.of(file.name(), file.text()));
+            units.put(file, compilationUnit);
             imports.addAll(compilationUnit.getImports());
             for (var node : compilationUnit.getTypes()) {
                 loadClass(model, compilationUnit, node)
-                        .ifPresent(type -> topLevelTypes.add(toDeclared(node, file, type)));
+                        .ifPresent(type ->
+                                topLevelTypes.add(new Declared(node, Text.containing(node), type)));
             }
         }
         var protocolMatches =
                 topLevelTypes.stream()
                         .map(topLevelType -> findDeclaration(topLevelType, model.type()))
                         .flatMap(Optional::stream);
-        return of(
+        var source =
+                of(
+                        model,
+                        protocolMatches
+                                .findFirst()
+                                .orElseThrow(() -> missingSourceError(model, files)),
+                        topLevelTypes,
+                        imports);
+        ResolvedSources.read(
                 model,
-                protocolMatches.findFirst().orElseThrow(() -> missingSourceError(model, files)),
-                topLevelTypes,
-                imports);
+                List.copyOf(units.keySet()),
+                javac -> {
+                    var resolver = new SymbolResolver(javac);
+                    javac.syntaxTreesByFile()
+                            .forEach((file, tree) ->
+                                    resolver.resolve(
+                                            tree, Objects.requireNonNull(units.get(file))));
+                    return resolver;
+                });
+        CheckerOnly.mark(source);
+        UniqueNames.assign(source);
+        return source;
     }
 
     private static ModelSource of(
@@ -94,19 +113,11 @@ public record ModelSource(
                                         .filter(topLevelType ->
                                                 !isProtocolInterface(topLevelType.type(), model)))
                         .toList();
-        return new ModelSource(model, protocolTypes, types, distinctImports(imports));
-    }
-
-    /// Removes duplicate imports, because every name lookup scans the list.
-    private static List<ImportDeclaration> distinctImports(List<ImportDeclaration> imports) {
-        var seenImports = new HashSet<String>();
-        return imports.stream()
-                .filter(importDeclaration -> seenImports.add(importDeclaration.toString()))
-                .toList();
+        return new ModelSource(model, protocolTypes, types, List.copyOf(imports));
     }
 
     private static boolean isProtocolInterface(Class<?> type, Model model) {
-        return type.isInterface() && type.isAssignableFrom(model.type());
+        return type.isAssignableFrom(model.type());
     }
 
     private static CompilationUnit parse(JavaParser parser, SourceFile file) {
@@ -123,10 +134,6 @@ public record ModelSource(
                 "the code generator cannot parse %s: %s; if an enum"
                                 .formatted(file.name(), problemMessage)
                         + " is declared inside a method, move it out");
-    }
-
-    private static Declared toDeclared(TypeDeclaration<?> node, SourceFile file, Class<?> type) {
-        return new Declared(node, Text.of(file.name(), file.text()), type);
     }
 
     private static Optional<Class<?>> loadClass(
@@ -192,6 +199,11 @@ public record ModelSource(
         return types.stream().filter(declaredType -> declaredType.name().equals(name)).findFirst();
     }
 
+    /// Returns the element of [#types] that the symbol stands for, if any.
+    public Optional<Declared> type(Symbol symbol) {
+        return types.stream().filter(each -> each.symbol().equals(symbol)).findFirst();
+    }
+
     /// The declaration of an action.
     public Declared action(ActionType action) {
         return find(action.record())
@@ -211,12 +223,29 @@ public record ModelSource(
         return homes.stream().anyMatch(protocolType -> Nodes.same(protocolType.node(), type));
     }
 
-    /// Returns whether this is the name of the protocol class or an interface that it
-    /// implements.
+    /// Returns whether the symbol is the protocol class or one of its supertypes in the model.
+    public boolean isHome(Symbol type) {
+        return homes.stream().anyMatch(home -> home.symbol().equals(type));
+    }
+
+    /// @deprecated Use [#isHome(Symbol)].
+    @Deprecated
     public boolean isHome(String name) {
         return homes.stream()
-                .map(Declared::type)
-                .anyMatch(type -> name.equals(type.getSimpleName()) || name.equals(type.getName()));
+                .anyMatch(it -> name.equals(it.name()) || name.equals(it.type().getName()));
+    }
+
+    /// Returns the method that runs when the given one is called on the protocol object. Returns
+    /// any other symbol unchanged.
+    public Symbol implementation(Symbol member) {
+        if (member.overridingMethods().isEmpty() || member.owner().filter(this::isHome).isEmpty()) {
+            return member;
+        }
+        return member.overridingMethods().stream()
+                .filter(method -> method.owner().filter(this::isHome).isPresent())
+                .findFirst()
+                .map(this::implementation)
+                .orElse(member);
     }
 
     /// The methods of the protocol class and of the interfaces that it implements.
@@ -233,38 +262,23 @@ public record ModelSource(
                 .thenComparingInt(declaredType -> declaredType.text().begin(declaredType.node()));
     }
 
-    /// Resolves a simple name that is imported from an enclosing model type.
+    /// @deprecated Use [Symbols#of], which resolves a name at its location.
+    @Deprecated
     public Optional<Class<?>> imported(String name) {
-        return type(name).isPresent()
-                ? Optional.empty()
-                : imports.stream()
-                        .filter(importDeclaration ->
-                                !importDeclaration.isStatic() && !importDeclaration.isModule())
-                        .filter(importDeclaration ->
-                                importDeclaration.isAsterisk()
-                                        || importsSimpleName(importDeclaration, name))
-                        .map(importDeclaration ->
-                                importDeclaration.getNameAsString()
-                                        + (importDeclaration.isAsterisk() ? "." + name : ""))
-                        .flatMap(qualifiedName -> findNestedClass(qualifiedName).stream())
-                        .findFirst();
-    }
-
-    private static boolean importsSimpleName(ImportDeclaration importDeclaration, String name) {
-        return importDeclaration.getName().getIdentifier().equals(name);
-    }
-
-    /// Returns the class with the given canonical name, if it is nested in one of the model's
-    /// types.
-    private Optional<Class<?>> findNestedClass(String qualifiedName) {
         return types.stream()
-                .map(Declared::type)
-                .filter(type -> qualifiedName.startsWith(type.getCanonicalName() + "."))
-                .flatMap(type ->
-                        allNestedClasses(type)
-                                .filter(nestedClass ->
-                                        nestedClass.getCanonicalName().equals(qualifiedName)))
+                .flatMap(type -> allNestedClasses(type.type()))
+                .filter(type ->
+                        type.getSimpleName().equals(name)
+                                && isImported(type.getDeclaringClass(), name))
                 .findFirst();
+    }
+
+    private boolean isImported(Class<?> owner, String name) {
+        var prefix = owner.getCanonicalName();
+        return imports.stream()
+                .anyMatch(it ->
+                        it.getNameAsString()
+                                .equals(it.isAsterisk() ? prefix : prefix + "." + name));
     }
 
     private static Stream<Class<?>> allNestedClasses(Class<?> type) {
@@ -280,96 +294,82 @@ public record ModelSource(
                 .findFirst();
     }
 
-    /// Returns the given identifiers that the model imports statically from a class in
-    /// another package.
+    /// @deprecated Use [Symbols#of], which resolves a name at its location.
+    @Deprecated
     public Stream<String> staticImports(Declared declaringType, Set<String> identifiers) {
-        var type = declaringType.type();
-        if (type.getPackageName().equals(protocol().type().getPackageName())) {
-            return Stream.empty();
-        }
-        return Stream.<Member>concat(
-                        Arrays.stream(type.getMethods()), Arrays.stream(type.getFields()))
-                .filter(member -> Modifier.isStatic(member.getModifiers()))
-                .map(Member::getName)
-                .filter(identifiers::contains)
+        return declaringType
+                .symbol()
+                .members()
+                .filter(Symbol::isStatic)
+                .map(Symbol::name)
                 .filter(name ->
-                        imports.stream()
-                                .anyMatch(importDeclaration ->
-                                        importsMember(importDeclaration, type, name)));
+                        identifiers.contains(name) && isImported(declaringType.type(), name));
     }
 
-    private static boolean importsMember(
-            ImportDeclaration importDeclaration, Class<?> type, String name) {
-        return importDeclaration.isStatic()
-                && importDeclaration
-                        .getNameAsString()
-                        .equals(
-                                type.getName()
-                                        + (importDeclaration.isAsterisk() ? "" : "." + name));
-    }
-
-    /// Returns whether the import refers to one of the model's packages.
+    /// @deprecated Use [Symbol#declaration].
+    @Deprecated
     public boolean isOwn(ImportDeclaration importDeclaration) {
-        var name = importDeclaration.getNameAsString();
         return types.stream()
-                .map(type -> type.type().getPackageName())
-                .distinct()
-                .anyMatch(packageName ->
-                        !packageName.isEmpty() && name.startsWith(packageName + "."));
+                .anyMatch(it ->
+                        importDeclaration
+                                .getNameAsString()
+                                .startsWith(it.type().getPackageName() + "."));
     }
 
-    /// Returns the protocol's `setup` method.
+    /// Returns the protocol's `setup` method, which may be inherited.
     public MethodDeclaration setup() {
-        return protocol().methods().stream()
-                .filter(method -> method.getNameAsString().equals("setup"))
-                .filter(method -> method.getParameters().size() == 1)
+        return homes.stream()
+                .flatMap(home -> home.apiMethod("setup").flatMap(Symbols::of).stream())
+                .flatMap(method -> implementation(method).declaration().stream())
+                .map(MethodDeclaration.class::cast)
                 .findFirst()
                 .orElseThrow(() ->
                         new Ungeneratable(
-                                "cannot generate code from an inherited setup method;"
-                                        + " declare it in "
+                                "cannot find the source of the setup method; declare it in "
                                         + protocol().name()));
     }
 
-    /// The names of the components of all records.
+    /// @deprecated Use [Declared#componentNames].
+    @Deprecated
     public Set<String> componentNames() {
-        return compilationUnits()
-                .flatMap(node -> node.findAll(RecordDeclaration.class).stream())
+        return types.stream()
+                .flatMap(type -> type.node().findAll(RecordDeclaration.class).stream())
                 .flatMap(record -> record.getParameters().stream())
                 .map(Parameter::getNameAsString)
                 .collect(Collectors.toSet());
     }
 
-    /// Returns true if the member's name occurs outside its declaring type.
+    /// @deprecated Use [Symbol#references].
+    @Deprecated
     public boolean isUsedOutside(TypeDeclaration<?> type, String memberName) {
-        return compilationUnits().anyMatch(node -> mentionsName(node, memberName, type));
+        return Symbols.of(type).stream()
+                .flatMap(Symbol::members)
+                .filter(each -> each.name().equals(memberName))
+                .flatMap(each -> each.references().stream())
+                .anyMatch(each -> !type.isAncestorOf(each));
     }
 
-    private static boolean mentionsName(Node node, String memberName, Node excludedNode) {
-        if (Nodes.same(node, excludedNode)) {
-            return false;
-        }
-        var isMemberName =
-                node instanceof SimpleName name && name.getIdentifier().equals(memberName);
-        return isMemberName
-                || node.getChildNodes().stream()
-                        .anyMatch(child -> mentionsName(child, memberName, excludedNode));
+    /// Returns the record that configures hosts: the parameters record if the bounds contain
+    /// one, and otherwise the bounds record.
+    public Class<?> boundsClass() {
+        return model.bounds().parameters().orElse(model.bounds().record());
     }
 
-    /// Returns the syntax tree of each file once. Trees are compared by identity, because
-    /// node equality is structural.
-    private Stream<Node> compilationUnits() {
-        Set<Node> compilationUnits = Collections.newSetFromMap(new IdentityHashMap<>());
-        Stream.concat(homes.stream(), types.stream())
-                .map(Declared::node)
-                .forEach(node -> compilationUnits.add(node.findCompilationUnit().orElseThrow()));
-        return compilationUnits.stream();
-    }
-
-    /// Returns the simple name of the record that configures hosts: the parameters record if
-    /// the bounds contain one, and otherwise the bounds record.
+    /// Returns the name of [#boundsClass] in generated code.
     public String bounds() {
-        return model.bounds().parameters().orElse(model.bounds().record()).getSimpleName();
+        return relativeName(boundsClass());
+    }
+
+    private String relativeName(Class<?> type) {
+        var declaration = find(type);
+        return declaration.isEmpty() || type(declaration.get().symbol()).isPresent()
+                ? declaration.map(Declared::name).orElse(type.getSimpleName())
+                : relativeName(type.getDeclaringClass()) + "." + type.getSimpleName();
+    }
+
+    /// Returns whether the variable has the type [#boundsClass].
+    public boolean isBounds(Parameter variable) {
+        return Symbols.of(variable.getType()).filter(type -> type.is(boundsClass())).isPresent();
     }
 
     /// Returns the name of the bounds component that holds the parameters record, if any.

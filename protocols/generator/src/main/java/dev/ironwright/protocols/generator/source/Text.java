@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.source;
 
 import com.github.javaparser.Position;
+import com.github.javaparser.ast.DataKey;
 import com.github.javaparser.ast.Node;
 
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.List;
 /// @param lineStarts the offset at which each line begins
 public record Text(String file, String content, List<Integer> lineStarts) {
 
+    static final DataKey<Text> OF_FILE = new DataKey<>() {};
+
     public static Text of(String file, String content) {
         var lineStarts = new ArrayList<Integer>();
         lineStarts.add(0);
@@ -21,6 +24,16 @@ public record Text(String file, String content, List<Integer> lineStarts) {
             }
         }
         return new Text(file, content, List.copyOf(lineStarts));
+    }
+
+    /// Returns the text of the model's file that contains the node.
+    public static Text containing(Node node) {
+        return node.findRootNode().getData(OF_FILE);
+    }
+
+    /// Returns the node's file and line, as in `Lock.java:12`.
+    public static String location(Node node) {
+        return containing(node).file() + ":" + node.getBegin().orElseThrow().line;
     }
 
     /// Returns the offset of the node's first character.

@@ -7,6 +7,8 @@ import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.stmt.ReturnStmt;
 
 import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Converts a model action into a host method that updates mutable fields.
 final class ActionMethodGenerator {
@@ -67,7 +70,7 @@ final class ActionMethodGenerator {
         var methodHeader =
                 "%spublic %s %s ".formatted(docCommentText(action), stepTypeName, signature);
         return new ActionText(
-                action.name(),
+                action.type().getSimpleName(),
                 methodName,
                 signature,
                 methodHeader + prependInboxFilter(body, inboxFilter, inboxName),
@@ -76,7 +79,8 @@ final class ActionMethodGenerator {
 
     /// The doc comment of an action's method.
     static String docCommentText(Declared action) {
-        var doc = action.doc().or("The action `" + action.name() + "` of the model.");
+        var doc =
+                action.doc().or("The action `" + action.type().getSimpleName() + "` of the model.");
         return String.join("\n", doc.commentWithTags()) + "\n";
     }
 
@@ -90,19 +94,42 @@ final class ActionMethodGenerator {
                         "the action has members other than methods and constants");
             }
         }
+        if (SyntaxPatterns.hasClassBody(stepMethod)
+                || Symbols.of(stepMethod.getParameter(0))
+                        .filter(SyntaxPatterns::isReassigned)
+                        .isPresent()) {
+            throw new UnconvertibleException("the action declares a class or reassigns its state");
+        }
+        if (hasFilter(action) && action.apiMethod("reads").isEmpty()) {
+            throw new UnconvertibleException("the action inherits its filter");
+        }
+        if (action.methods().stream()
+                .anyMatch(method ->
+                        action.componentNames().stream()
+                                .anyMatch(name -> SyntaxPatterns.isAccessor(method, name)))) {
+            throw new UnconvertibleException("the action has a custom accessor");
+        }
         var localNames = new HashSet<>(Names.variablesDeclaredIn(stepMethod));
         if (!Collections.disjoint(localNames, action.componentNames())) {
             throw new UnconvertibleException("a local variable shadows an action parameter");
         }
     }
 
+    /// Returns whether the action declares or inherits an override of `ReadInbox.reads`.
+    static boolean hasFilter(Declared action) {
+        return Stream.concat(Stream.of(action.symbol()), action.symbol().supertypes().stream())
+                .flatMap(Symbol::members)
+                .flatMap(method -> method.overriddenMethods().stream())
+                .anyMatch(method -> method.isApi("ReadInbox.reads"));
+    }
+
     private MethodScope newScope() {
         return MethodScope.ofActionMethod(
                 action,
                 helperMethods.role(),
-                Optional.of(stepMethod.getParameter(0).getNameAsString()),
-                Optional.of(stepMethod.getParameters().getLast().orElseThrow().getNameAsString()),
-                helperMethods.boundsTypeName(),
+                Symbols.of(stepMethod.getParameter(0)),
+                Symbols.of(stepMethod.getParameters().getLast().orElseThrow()),
+                helperMethods.model(),
                 stepMethod);
     }
 
@@ -114,9 +141,12 @@ final class ActionMethodGenerator {
     }
 
     private static String inputName(Parameter inputParameter) {
-        return inputParameter.getNameAsString().matches("_+")
-                ? "packet"
-                : inputParameter.getNameAsString();
+        return isUnnamed(inputParameter) ? "packet" : inputParameter.getNameAsString();
+    }
+
+    private static boolean isUnnamed(Parameter input) {
+        return input.getNameAsString().matches("_+")
+                && Symbols.of(input).filter(it -> !it.references().isEmpty()).isEmpty();
     }
 
     private String pickInboxName() {
@@ -129,11 +159,8 @@ final class ActionMethodGenerator {
     /// Returns the action's `reads` method as a lambda that filters its inbox, if it declares
     /// one.
     private Optional<String> inboxFilter(ExpressionRewriter rewriter) {
-        return action.method("reads")
-                .filter(method -> method.getParameters().size() == 1)
-                .filter(_ ->
-                        inputParameter().isPresent()
-                                && !inputName(inputParameter().get()).equals("packet"))
+        return action.apiMethod("reads")
+                .filter(_ -> !isUnnamed(inputParameter().orElseThrow()))
                 .map(method -> filterLambda(method, rewriter));
     }
 
@@ -143,6 +170,7 @@ final class ActionMethodGenerator {
         var isNameUsable =
                 !messageName.equals("_") && !action.componentNames().contains(messageName);
         if (isNameUsable
+                && !SyntaxPatterns.hasClassBody(readsMethod)
                 && statements.size() == 1
                 && statements.getFirst().get() instanceof ReturnStmt onlyStatement) {
             return messageName

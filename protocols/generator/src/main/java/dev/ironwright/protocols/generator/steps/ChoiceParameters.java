@@ -1,19 +1,24 @@
 package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.Node;
-import com.github.javaparser.ast.expr.MethodCallExpr;
-import com.github.javaparser.ast.expr.SimpleName;
+import com.github.javaparser.ast.stmt.SwitchEntry;
+import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
 import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Detects nondeterministic actions, whose generated methods need a `Choice` parameter.
 record ChoiceParameters(HelperMethodRegistry helperMethods) {
 
-    private static final Set<String> ONE_OF_IDENTIFIERS = Set.of("oneOf", "OneOf");
+    private static final List<String> CHOICE_FACTORIES =
+            List.of("Action.oneOf", "Outcome.oneOf", "Outcome.OneOf");
 
     /// Returns the `Choice` expression for a deterministic action.
     String noChoiceExpression() {
@@ -32,21 +37,36 @@ record ChoiceParameters(HelperMethodRegistry helperMethods) {
                 : Optional.empty();
     }
 
-    private boolean isNondeterministic(Declared action) {
-        var calledNames = new HashSet<String>();
-        action.node().walk(MethodCallExpr.class, call -> calledNames.add(call.getNameAsString()));
-        return isNondeterministic(action.node())
-                || helperMethods.typeNames().model().methods().stream()
-                        .filter(HelperMethodConverter::returnsOutcome)
-                        .filter(method -> calledNames.contains(method.getNameAsString()))
-                        .anyMatch(ChoiceParameters::isNondeterministic);
+    private static boolean isNondeterministic(Declared action) {
+        return Stream.concat(Stream.of(action.symbol()), action.symbol().supertypes().stream())
+                .flatMap(type -> type.declaration().stream())
+                .anyMatch(ChoiceParameters::isNondeterministic);
     }
 
-    private static boolean isNondeterministic(Node syntaxNode) {
-        return syntaxNode
-                .findFirst(
-                        SimpleName.class, name -> ONE_OF_IDENTIFIERS.contains(name.getIdentifier()))
-                .isPresent();
+    /// Returns whether the code, or code that it uses, may create a choice between outcomes.
+    static boolean isNondeterministic(Node syntaxNode) {
+        var symbols = Symbols.reachableFrom(syntaxNode);
+        return symbols.stream()
+                .filter(symbol -> CHOICE_FACTORIES.stream().anyMatch(symbol::isApi))
+                .flatMap(symbol -> symbol.references().stream())
+                .filter(use ->
+                        syntaxNode.isAncestorOf(use)
+                                || symbols.stream()
+                                        .anyMatch(it -> !it.isType() && it.encloses(use)))
+                .anyMatch(use -> !handlesExistingChoice(use));
+    }
+
+    /// Returns whether the node is in a `case Outcome.OneOf …`, which runs only if other code has
+    /// created a choice.
+    private static boolean handlesExistingChoice(Node node) {
+        return Nodes.ancestors(node, SwitchEntry.class)
+                .map(SwitchEntry::getLabels)
+                .anyMatch(labels ->
+                        labels.size() == 1
+                                && labels.get(0)
+                                        .findFirst(ClassOrInterfaceType.class)
+                                        .filter(type -> Symbols.isApi(type, "Outcome.OneOf"))
+                                        .isPresent());
     }
 
     private Set<String> usedNames(Declared action, Node method) {

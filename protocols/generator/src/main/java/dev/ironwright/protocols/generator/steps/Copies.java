@@ -9,6 +9,8 @@ import com.github.javaparser.ast.stmt.ExpressionStmt;
 import com.github.javaparser.ast.stmt.Statement;
 
 import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -59,13 +61,19 @@ public record Copies(Map<String, String> by) {
                         && assignment.getOperator() == AssignExpr.Operator.ASSIGN
                         && assignment.getTarget() instanceof NameExpr component
                         && assignment.getValue() instanceof MethodCallExpr call
-                        && call.getNameAsString().equals("copyOf")
+                        && Symbols.of(call).filter(Copies::isLibraryCopy).isPresent()
                         && call.getScope().filter(NameExpr.class::isInstance).isPresent()
                         && call.getArguments().size() == 1
-                        && SyntaxPatterns.isNameExpression(
-                                call.getArgument(0), component.getNameAsString())
-                ? Optional.of(Map.of(component.getNameAsString(), call.getScope().get().toString()))
+                        && SyntaxPatterns.isVariable(call.getArgument(0), Symbols.of(component))
+                ? Optional.of(
+                        Map.of(
+                                component.getNameAsString(),
+                                Symbols.of(call.getScope().get()).orElseThrow().name()))
                 : Optional.empty();
+    }
+
+    private static boolean isLibraryCopy(Symbol method) {
+        return method.name().equals("copyOf") && method.declaration().isEmpty();
     }
 
     /// Wraps an expression in the defensive copy that the constructor makes of the component.

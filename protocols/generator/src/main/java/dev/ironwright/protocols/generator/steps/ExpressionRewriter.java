@@ -2,19 +2,19 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.Parameter;
-import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.FieldAccessExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.SuperExpr;
 import com.github.javaparser.ast.expr.ThisExpr;
 
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
+import dev.ironwright.protocols.generator.source.Text;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,21 +24,18 @@ final class ExpressionRewriter implements Edits.Rule {
     private final MethodScope scope;
     private final HelperMethodRegistry helperMethods;
     private final TypeNames typeNames;
-    private final Map<String, String> callReplacements;
+    private final Edits.Rule overridingRule;
 
     ExpressionRewriter(MethodScope scope, HelperMethodRegistry helperMethods) {
-        this(scope, helperMethods, Map.of());
+        this(scope, helperMethods, _ -> Optional.empty());
     }
 
-    /// @param callReplacements replacements for specific calls, by source text
-    ExpressionRewriter(
-            MethodScope scope,
-            HelperMethodRegistry helperMethods,
-            Map<String, String> callReplacements) {
-        this.callReplacements = Map.copyOf(callReplacements);
+    /// @param overridingRule replacements that take precedence
+    ExpressionRewriter(MethodScope scope, HelperMethodRegistry helpers, Edits.Rule overridingRule) {
+        this.overridingRule = overridingRule;
         this.scope = scope;
-        this.helperMethods = helperMethods;
-        this.typeNames = helperMethods.typeNames();
+        this.helperMethods = helpers;
+        this.typeNames = helpers.typeNames();
     }
 
     MethodScope scope() {
@@ -51,7 +48,7 @@ final class ExpressionRewriter implements Edits.Rule {
 
     /// Returns the rewritten source of the node, indented as if it began a line.
     String rewrite(Node node) {
-        var sourceText = scope.declaringType().text();
+        var sourceText = Text.containing(node);
         return Indent.stripContinuationLines(
                 Edits.apply(sourceText, node, this), sourceText.indent(node));
     }
@@ -63,17 +60,24 @@ final class ExpressionRewriter implements Edits.Rule {
 
     @Override
     public Optional<String> replace(Node node) {
+        return overridingRule
+                .replace(node)
+                .or(() ->
+                        scope.isStateMethod() || scope.isActionMethod()
+                                ? rewriteMemberCode(node)
+                                : typeNames.replace(node));
+    }
+
+    private Optional<String> rewriteMemberCode(Node node) {
         return switch (node) {
-            case AnnotationExpr _ -> typeNames.replace(node);
-            case FieldAccessExpr fieldAccess ->
-                    rewriteComponentAccess(fieldAccess).or(() -> typeNames.replace(node));
-            case MethodCallExpr call ->
-                    Optional.ofNullable(callReplacements.get(call.toString()))
-                            .or(() -> rewriteComponentAccess(call))
-                            .or(() -> rewriteCall(call));
+            case FieldAccessExpr access ->
+                    rewriteComponentAccess(access).or(() -> typeNames.replace(node));
+            case MethodCallExpr call -> rewriteComponentAccess(call).or(() -> rewriteCall(call));
             case NameExpr name -> rewriteName(name).or(() -> typeNames.replace(node));
             case ThisExpr _ when scope.isStateMethod() ->
                     Optional.of(helperMethods.snapshotExpression(scope));
+            case ThisExpr _, SuperExpr _ ->
+                    throw new UnconvertibleException("the method uses its record as an object");
             case MethodReferenceExpr reference when reference.getScope() instanceof ThisExpr ->
                     Optional.of(helperMethods.rewriteReference(reference, this));
             default -> typeNames.replace(node);
@@ -105,25 +109,22 @@ final class ExpressionRewriter implements Edits.Rule {
     }
 
     private Optional<String> rewriteName(NameExpr name) {
-        var identifier = name.getNameAsString();
-        if (SyntaxPatterns.isNameExpression(name, scope.stateParameterName())) {
+        if (SyntaxPatterns.isVariable(name, scope.stateParameterName())) {
             return Optional.of(helperMethods.snapshotExpression(scope));
         }
-        if (SyntaxPatterns.isNameExpression(name, scope.localParameterName())) {
+        if (SyntaxPatterns.isVariable(name, scope.localParameterName())) {
             return Optional.of(scope.fieldAccessText(scope.role().at()));
         }
-        return SyntaxPatterns.isNameExpression(name, scope.boundsComponentName())
-                        && !scope.localVariableNames().contains(identifier)
-                ? rewriteActionComponent(identifier)
-                : Optional.empty();
+        return scope.component(name)
+                .filter(_ -> scope.isActionMethod())
+                .flatMap(this::rewriteActionComponent);
     }
 
     private Optional<String> rewriteCall(MethodCallExpr call) {
         var isCallOnThis = SyntaxPatterns.isCallOnThis(call);
         if (call.getScope()
                         .filter(receiver ->
-                                SyntaxPatterns.isNameExpression(
-                                        receiver, scope.stateParameterName()))
+                                SyntaxPatterns.isVariable(receiver, scope.stateParameterName()))
                         .isPresent()
                 || isCallOnThis && scope.isStateMethod()) {
             return helperMethods.rewriteStateCall(call, this);

@@ -9,9 +9,11 @@ import com.github.javaparser.ast.expr.LambdaExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.NameExpr;
-import com.github.javaparser.ast.expr.ObjectCreationExpr;
+import com.github.javaparser.ast.expr.ThisExpr;
 
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +26,7 @@ final class FieldReadAnalyzer {
 
     private final MethodScope scope;
     private final HelperMethodRegistry helperMethods;
-    private final Map<String, Set<String>> lambdaReadsByVariable = new HashMap<>();
+    private final Map<Symbol, Set<String>> lambdaReadsByVariable = new HashMap<>();
 
     FieldReadAnalyzer(MethodScope scope, HelperMethodRegistry helperMethods, Node method) {
         this.scope = scope;
@@ -35,36 +37,30 @@ final class FieldReadAnalyzer {
                         definition
                                 .getInitializer()
                                 .ifPresent(initializer ->
-                                        recordLambdaReads(
-                                                definition.getNameAsString(), initializer)));
+                                        recordDeferredReads(definition, initializer)));
         method.walk(
                 AssignExpr.class,
-                definition ->
-                        recordLambdaReads(
-                                definition.getTarget().toString(), definition.getValue()));
+                definition -> recordDeferredReads(definition.getTarget(), definition.getValue()));
     }
 
-    private void recordLambdaReads(String variableName, Expression value) {
-        var mayHoldLambda =
+    private void recordDeferredReads(Node variable, Expression value) {
+        var mayDeferReads =
                 value.findFirst(LambdaExpr.class).isPresent()
                         || value.findFirst(MethodReferenceExpr.class).isPresent()
                         || value.findFirst(
-                                        ObjectCreationExpr.class,
-                                        FieldReadAnalyzer::isAnonymousClass)
-                                .isPresent()
-                        || value.findFirst(
                                         NameExpr.class,
-                                        name -> lambdaReadsByVariable.containsKey(name.toString()))
+                                        n ->
+                                                Symbols.of(n)
+                                                        .filter(lambdaReadsByVariable::containsKey)
+                                                        .isPresent())
                                 .isPresent();
-        if (mayHoldLambda) {
-            lambdaReadsByVariable
-                    .computeIfAbsent(variableName, _ -> new HashSet<>())
-                    .addAll(fieldsReadBy(value));
+        if (mayDeferReads) {
+            Symbols.of(variable)
+                    .ifPresent(symbol ->
+                            lambdaReadsByVariable
+                                    .computeIfAbsent(symbol, _ -> new HashSet<>())
+                                    .addAll(fieldsReadBy(value)));
         }
-    }
-
-    private static boolean isAnonymousClass(ObjectCreationExpr creation) {
-        return creation.getAnonymousClassBody().isPresent();
     }
 
     Set<String> fieldsReadBy(Node syntaxNode) {
@@ -84,19 +80,20 @@ final class FieldReadAnalyzer {
         return switch (node) {
             case NameExpr name -> fieldsReadByName(name);
             case MethodCallExpr call -> helperMethods.fieldsReadBy(call, scope);
+            case MethodReferenceExpr reference when reference.getScope() instanceof ThisExpr ->
+                    helperMethods
+                            .referencedHelper(reference, scope)
+                            .map(HelperMethod::readFields)
+                            .orElse(Set.of());
             default -> Set.of();
         };
     }
 
     private Set<String> fieldsReadByName(NameExpr name) {
-        var identifier = name.getNameAsString();
-        var readFields = new HashSet<>(lambdaReadsByVariable.getOrDefault(identifier, Set.of()));
-        if (scope.isStateMethod()
-                && scope.isField(identifier)
-                && !scope.localVariableNames().contains(identifier)) {
-            readFields.add(identifier);
-        }
-        if (SyntaxPatterns.isNameExpression(name, scope.stateParameterName())
+        var readFields = new HashSet<String>();
+        Symbols.of(name).map(lambdaReadsByVariable::get).ifPresent(readFields::addAll);
+        scope.component(name).filter(_ -> scope.isStateMethod()).ifPresent(readFields::add);
+        if (SyntaxPatterns.isVariable(name, scope.stateParameterName())
                 && !isMemberQualifier(name)) {
             readFields.addAll(scope.role().fields());
         }

@@ -2,19 +2,18 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
-import com.github.javaparser.ast.expr.MethodCallExpr;
-import com.github.javaparser.ast.expr.NameExpr;
-import com.github.javaparser.ast.type.TypeParameter;
 
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Doc;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +31,7 @@ final class HelperMethodConverter {
     }
 
     HelperMethod convertStateMethod(MethodDeclaration method) {
-        var returnsState = SyntaxPatterns.hasSimpleName(method.getType(), role.state().name());
+        var returnsState = SyntaxPatterns.isType(method.getType(), role.state());
         var hostMethodName =
                 helperMethods.reserveMethodName(
                         method.getNameAsString(), method.getNameAsString() + "Now");
@@ -60,18 +59,17 @@ final class HelperMethodConverter {
                 hostMethodName,
                 List.of(),
                 Set.of(),
-                methodSource(method, "", signature + body),
+                text(method, rewriter, "", signature + body),
                 fieldReads.fieldsReadBy(method.getBody().orElseThrow()),
                 returnConverter.modifiedFields());
     }
 
     HelperMethod convertActionMethod(MethodDeclaration method) {
-        if (SyntaxPatterns.hasSimpleName(method.getType(), role.state().name())) {
+        if (SyntaxPatterns.isType(method.getType(), role.state())) {
             throw new UnconvertibleException(
                     "a helper method of the action returns the next state");
         }
-        var droppedIndexes =
-                new ImplicitParameters(declaringType, role.state().name()).indexesIn(method);
+        var droppedIndexes = new ImplicitParameters(declaringType, role.state()).indexesIn(method);
         var modelMethodName = method.getNameAsString();
         var returnsOutcome = returnsOutcome(method);
         var placeholder =
@@ -79,9 +77,8 @@ final class HelperMethodConverter {
                         returnsOutcome ? HelperMethod.Kind.STEP : HelperMethod.Kind.QUERY,
                         helperMethods.reserveMethodName(
                                 modelMethodName,
-                                Names.method(declaringType.name())
-                                        + Names.capitalized(modelMethodName)),
-                        inComponentOrder(usedComponents(method)),
+                                Names.method(declaringType) + Names.capitalized(modelMethodName)),
+                        usedComponents(method),
                         droppedIndexes);
         helperMethods.registerPlaceholder(method, placeholder);
         var rewriter = new ExpressionRewriter(newScope(method, droppedIndexes), helperMethods);
@@ -117,7 +114,7 @@ final class HelperMethodConverter {
         var staticModifier =
                 method.isStatic() && droppedIndexes.isEmpty() && !returnsOutcome ? "static " : "";
         return placeholder.withSource(
-                methodSource(method, staticModifier, signature + body),
+                text(method, rewriter, staticModifier, signature + body),
                 fieldReads.fieldsReadBy(method.getBody().orElseThrow()));
     }
 
@@ -134,24 +131,25 @@ final class HelperMethodConverter {
     }
 
     static boolean returnsOutcome(MethodDeclaration method) {
-        return Stream.of("Outcome", "Move")
-                .anyMatch(typeName -> SyntaxPatterns.hasSimpleName(method.getType(), typeName));
+        return Stream.of("Outcome", "Outcome.Move")
+                .anyMatch(name -> Symbols.isApi(method.getType(), name));
     }
 
     private MethodScope newScope(MethodDeclaration method, Set<Integer> droppedIndexes) {
-        var stateParameter = droppedParameterName(method, droppedIndexes, role.state().name());
-        var localParameter = droppedParameterName(method, droppedIndexes, "Local");
+        var stateParameter =
+                droppedParameter(method, droppedIndexes, role.state().symbol()::equals);
+        var localParameter = droppedParameter(method, droppedIndexes, type -> type.isApi("Local"));
         var scope =
                 MethodScope.ofActionMethod(
                         declaringType,
                         role,
                         stateParameter,
                         localParameter,
-                        helperMethods.boundsTypeName(),
+                        helperMethods.model(),
                         method);
         var shadowedNames = new HashSet<>(scope.actionParameterNames());
         shadowedNames.retainAll(scope.localVariableNames());
-        shadowedNames.retainAll(accessedMemberNames(method));
+        shadowedNames.retainAll(usedComponents(method));
         if (!shadowedNames.isEmpty()) {
             throw new UnconvertibleException(
                     "a local variable shadows an action parameter that the method reads");
@@ -159,71 +157,30 @@ final class HelperMethodConverter {
         return scope;
     }
 
-    private static Set<String> accessedMemberNames(MethodDeclaration method) {
-        var memberNames = new HashSet<String>();
-        method.walk(node -> SyntaxPatterns.thisMemberName(node).ifPresent(memberNames::add));
-        return memberNames;
-    }
-
-    private static Optional<String> droppedParameterName(
-            MethodDeclaration method, Set<Integer> droppedIndexes, String typeName) {
+    private static Optional<Symbol> droppedParameter(
+            MethodDeclaration method, Set<Integer> droppedIndexes, Predicate<Symbol> isType) {
         return droppedIndexes.stream()
                 .map(method::getParameter)
-                .filter(parameter -> SyntaxPatterns.hasSimpleName(parameter.getType(), typeName))
-                .map(Parameter::getNameAsString)
+                .filter(parameter -> Symbols.of(parameter.getType()).filter(isType).isPresent())
+                .flatMap(parameter -> Symbols.of(parameter).stream())
                 .findFirst();
     }
 
-    /// Returns the names of the action's record components that the method reads, directly or
-    /// through other methods.
-    private Set<String> usedComponents(MethodDeclaration method) {
-        var componentNames = new TreeSet<String>();
-        collectUsedComponents(method, new HashSet<>(), componentNames);
-        return componentNames;
-    }
-
-    private List<String> inComponentOrder(Set<String> componentNames) {
-        return declaringType.componentNames().stream().filter(componentNames::contains).toList();
-    }
-
-    private void collectUsedComponents(
-            MethodDeclaration method, Set<String> visitedMethods, Set<String> componentNames) {
-        if (!visitedMethods.add(method.getNameAsString())) {
-            return;
-        }
-        var localNames = Names.variablesDeclaredIn(method);
-        var actionParameters =
-                MethodScope.ofActionMethod(
-                                declaringType,
-                                role,
-                                Optional.empty(),
-                                Optional.empty(),
-                                helperMethods.boundsTypeName(),
-                                method)
-                        .actionParameterNames();
-        method.walk(node ->
-                SyntaxPatterns.thisMemberName(node)
-                        .filter(actionParameters::contains)
-                        .ifPresent(componentNames::add));
-        method.walk(
-                NameExpr.class,
-                nameExpression -> {
-                    var identifier = nameExpression.getNameAsString();
-                    if (actionParameters.contains(identifier) && !localNames.contains(identifier)) {
-                        componentNames.add(identifier);
-                    }
-                });
-        method.walk(
-                MethodCallExpr.class,
-                call -> {
-                    if (SyntaxPatterns.isCallOnThis(call)) {
-                        declaringType
-                                .method(call.getNameAsString())
-                                .ifPresent(calledMethod ->
-                                        collectUsedComponents(
-                                                calledMethod, visitedMethods, componentNames));
-                    }
-                });
+    /// Returns the names of the action's parameters that the method reads, directly or through
+    /// other methods.
+    private List<String> usedComponents(MethodDeclaration method) {
+        var names =
+                Symbols.reachableFrom(method).stream()
+                        .filter(member ->
+                                member.isMemberOf(declaringType.symbol()) && !member.isStatic())
+                        .filter(member -> member.kind().isField() || member.declaration().isEmpty())
+                        .map(Symbol::name)
+                        .collect(Collectors.toSet());
+        return declaringType.components().stream()
+                .filter(component -> !helperMethods.model().isBounds(component))
+                .map(Parameter::getNameAsString)
+                .filter(names::contains)
+                .toList();
     }
 
     private static List<String> parameterDeclarations(
@@ -237,17 +194,20 @@ final class HelperMethodConverter {
         return parameters;
     }
 
-    private static String methodSource(
-            MethodDeclaration method, String staticModifier, String signatureAndBody) {
+    private static String text(
+            MethodDeclaration method,
+            ExpressionRewriter rewriter,
+            String staticModifier,
+            String signatureAndBody) {
         var lines = new ArrayList<>(Doc.of(method).commentWithTags());
-        var typeParametersText =
+        var generics =
                 method.getTypeParameters().stream()
-                        .map(TypeParameter::toString)
+                        .map(rewriter::rewrite)
                         .collect(Collectors.joining(", ", "<", "> "));
         lines.add(
                 "private "
                         + staticModifier
-                        + (method.getTypeParameters().isEmpty() ? "" : typeParametersText)
+                        + (method.getTypeParameters().isEmpty() ? "" : generics)
                         + signatureAndBody);
         return String.join("\n", lines);
     }

@@ -8,6 +8,8 @@ import com.github.javaparser.ast.type.Type;
 
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
+import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +31,7 @@ final class HelperMethodRegistry {
 
     private final Role role;
     private final TypeNames typeNames;
-    private final String boundsTypeName;
+
     private final Set<String> usedMethodNames;
     private final IdentityHashMap<MethodDeclaration, Optional<HelperMethod>> helpersByMethod =
             new IdentityHashMap<>();
@@ -41,13 +43,12 @@ final class HelperMethodRegistry {
     private final Map<String, EmittedEffects> effectsByHelperName = new HashMap<>();
     private EmittedEffects currentEffects = new EmittedEffects();
 
-    /// @param usedMethodNames the method names that are already in use in the host class
-    HelperMethodRegistry(
-            Role role, TypeNames typeNames, String boundsTypeName, Set<String> usedMethodNames) {
+    /// @param methodNames the method names that are already in use in the host class
+    HelperMethodRegistry(Role role, TypeNames types, Set<String> methodNames) {
         this.role = role;
-        this.typeNames = typeNames;
-        this.boundsTypeName = boundsTypeName;
-        this.usedMethodNames = new HashSet<>(usedMethodNames);
+        this.typeNames = types;
+
+        this.usedMethodNames = new HashSet<>(methodNames);
     }
 
     TypeNames typeNames() {
@@ -58,8 +59,8 @@ final class HelperMethodRegistry {
         return role;
     }
 
-    String boundsTypeName() {
-        return boundsTypeName;
+    ModelSource model() {
+        return typeNames.model();
     }
 
     /// Starts recording a new method.
@@ -118,23 +119,18 @@ final class HelperMethodRegistry {
     /// Returns whether `x.name` or `x.name()` only reads the field, with no custom accessor.
     boolean isSimpleFieldRead(Expression expression, String fieldName) {
         var hasCustomAccessor =
-                role.state().methods().stream().anyMatch(method -> isAccessor(method, fieldName));
+                role.state().methods().stream()
+                        .anyMatch(method -> SyntaxPatterns.isAccessor(method, fieldName));
         return role.hasFields()
                 && role.fields().contains(fieldName)
                 && !(expression instanceof MethodCallExpr && hasCustomAccessor);
     }
 
-    private static boolean isAccessor(MethodDeclaration method, String fieldName) {
-        return method.getNameAsString().equals(fieldName) && method.getParameters().isEmpty();
-    }
-
     /// Rewrites a call of an instance method of the state record. Returns empty for other
     /// calls.
     Optional<String> rewriteStateCall(MethodCallExpr call, ExpressionRewriter rewriter) {
-        var method = role.state().method(call.getNameAsString());
-        var isStatic = method.filter(MethodDeclaration::isStatic).isPresent();
-        var isUnqualified = call.getScope().isEmpty();
-        if (!role.hasFields() || isUnqualified && (isStatic || !isStateMethod(call))) {
+        var method = role.state().target(call);
+        if (!role.hasFields() || call.getScope().isEmpty() && !isInstanceCall(call)) {
             return Optional.empty();
         }
         var arguments = rewriter.rewriteArguments(call.getArguments());
@@ -152,8 +148,8 @@ final class HelperMethodRegistry {
                                                 arguments)));
     }
 
-    private boolean isStateMethod(MethodCallExpr call) {
-        return !role.state().node().getMethodsByName(call.getNameAsString()).isEmpty();
+    private static boolean isInstanceCall(MethodCallExpr call) {
+        return Symbols.of(call).filter(method -> !method.isStatic()).isPresent();
     }
 
     /// Rewrites a call of an action's helper that computes a value. Returns empty for other
@@ -194,7 +190,7 @@ final class HelperMethodRegistry {
     /// Returns the mutator for a call of a state method that returns the next state.
     Optional<HelperMethod> mutatorFor(MethodCallExpr call, MethodScope scope) {
         return role.state()
-                .method(call.getNameAsString())
+                .target(call)
                 .filter(method -> !method.isStatic())
                 .filter(_ -> scope.isStateMethod() || call.getScope().isPresent())
                 .flatMap(this::stateHelper)
@@ -215,14 +211,7 @@ final class HelperMethodRegistry {
 
     /// Rewrites a method reference such as `this::newer`.
     String rewriteReference(MethodReferenceExpr reference, ExpressionRewriter rewriter) {
-        var scope = rewriter.scope();
-        var helperMethod =
-                scope.isStateMethod()
-                        ? role.state().method(reference.getIdentifier()).flatMap(this::stateHelper)
-                        : scope.declaringType()
-                                .method(reference.getIdentifier())
-                                .flatMap(method -> actionHelper(method, scope.declaringType()));
-        return helperMethod
+        return referencedHelper(reference, rewriter.scope())
                 .filter(referencedHelper -> referencedHelper.kind() == HelperMethod.Kind.QUERY)
                 .filter(referencedHelper ->
                         referencedHelper.actionComponents().isEmpty()
@@ -234,20 +223,28 @@ final class HelperMethodRegistry {
                                         + " rewritten"));
     }
 
+    Optional<HelperMethod> referencedHelper(MethodReferenceExpr reference, MethodScope scope) {
+        return scope.declaringType()
+                .target(reference)
+                .flatMap(method ->
+                        scope.isStateMethod()
+                                ? stateHelper(method)
+                                : actionHelper(method, scope.declaringType()));
+    }
+
     /// Returns the fields that the called method reads.
     Set<String> fieldsReadBy(MethodCallExpr call, MethodScope scope) {
         var isCallOnSelf =
                 call.getScope()
                         .filter(receiver ->
-                                SyntaxPatterns.isNameExpression(
-                                        receiver, scope.stateParameterName()))
+                                SyntaxPatterns.isVariable(receiver, scope.stateParameterName()))
                         .isPresent();
         if (isCallOnSelf
                 || scope.isStateMethod()
                         && SyntaxPatterns.isCallOnThis(call)
-                        && isStateMethod(call)) {
+                        && isInstanceCall(call)) {
             return role.state()
-                    .method(call.getNameAsString())
+                    .target(call)
                     .flatMap(this::stateHelper)
                     .map(HelperMethod::readFields)
                     .orElseGet(() -> Set.copyOf(role.fields()));
@@ -258,7 +255,10 @@ final class HelperMethodRegistry {
     }
 
     private Optional<HelperMethod> stateHelper(MethodDeclaration method) {
-        if (method.isStatic() || method.getBody().isEmpty()) {
+        // A host method needs a name of its own, so overloads stay in the record.
+        var isOverloaded =
+                role.state().node().getMethodsByName(method.getNameAsString()).size() > 1;
+        if (method.isStatic() || isOverloaded || method.getBody().isEmpty()) {
             return Optional.empty();
         }
         return convertOnce(
@@ -270,11 +270,21 @@ final class HelperMethodRegistry {
     }
 
     private Optional<HelperMethod> actionHelper(MethodCallExpr call, MethodScope scope) {
-        return SyntaxPatterns.isCallOnThis(call) && role.actions().contains(scope.declaringType())
-                ? scope.declaringType()
-                        .method(call.getNameAsString())
-                        .flatMap(method -> actionHelper(method, scope.declaringType()))
-                : Optional.empty();
+        if (!SyntaxPatterns.isCallOnThis(call) || !scope.isActionMethod()) {
+            return Optional.empty();
+        }
+        var method = scope.declaringType().target(call);
+        var isInherited =
+                method.isEmpty()
+                        && isInstanceCall(call)
+                        && !SyntaxPatterns.isOutcomeFactory(call)
+                        && SyntaxPatterns.thisMemberName(call)
+                                .filter(scope.declaringType().componentNames()::contains)
+                                .isEmpty();
+        if (isInherited) {
+            throw new UnconvertibleException("the action calls an inherited method");
+        }
+        return method.flatMap(it -> actionHelper(it, scope.declaringType()));
     }
 
     private Optional<HelperMethod> actionHelper(MethodDeclaration method, Declared action) {
@@ -303,6 +313,9 @@ final class HelperMethodRegistry {
             return cachedHelper;
         }
         helpersByMethod.put(method, Optional.empty());
+        if (SyntaxPatterns.hasClassBody(method)) {
+            return Optional.empty();
+        }
         var callerEffects = currentEffects;
         beginMethodEffects();
         Optional<HelperMethod> helperMethod;

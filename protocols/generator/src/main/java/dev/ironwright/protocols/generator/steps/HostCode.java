@@ -2,23 +2,27 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.FieldDeclaration;
-import com.github.javaparser.ast.body.MethodDeclaration;
+import com.github.javaparser.ast.expr.MethodCallExpr;
 
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Doc;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Symbols;
 import dev.ironwright.protocols.generator.source.Text;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.ElementKind;
 
 /// The generated members of one host class.
 ///
@@ -65,14 +69,16 @@ public record HostCode(
             ModelSource model, Role role, TypeNames typeNames, Set<String> verbatimActionNames) {
         var helperMethods =
                 new HelperMethodRegistry(
-                        role, typeNames.inside(role), model.bounds(), usedMethodNames(model, role));
+                        role, typeNames.inside(role), usedMethodNames(model, role));
         var actions = new ArrayList<ActionText>();
         var constants = new LinkedHashSet<String>();
         var emittedEffects = new EmittedEffects();
         for (var action : role.actions()) {
             var actionText =
                     generateActionMethod(
-                            action, helperMethods, verbatimActionNames.contains(action.name()));
+                            action,
+                            helperMethods,
+                            verbatimActionNames.contains(action.type().getSimpleName()));
             actions.add(actionText);
             emittedEffects.add(helperMethods.currentEffects());
             if (actionText.rule().isEmpty()) {
@@ -98,18 +104,29 @@ public record HostCode(
     private static Set<String> usedMethodNames(ModelSource model, Role role) {
         var usedNames = new HashSet<>(RESERVED_METHOD_NAMES);
         usedNames.remove("initial");
-        role.actions().forEach(action -> usedNames.add(Names.method(action.name())));
+        role.actions().forEach(action -> usedNames.add(Names.method(action)));
         model.methods().forEach(method -> usedNames.add(method.getNameAsString()));
+        // A helper must not hide a static method that the host's code calls by its simple name.
+        for (var type : Stream.concat(Stream.of(role.state()), role.actions().stream()).toList()) {
+            type.node().findAll(MethodCallExpr.class, call -> call.getScope().isEmpty()).stream()
+                    .flatMap(call -> Symbols.of(call).stream())
+                    .filter(method -> method.isStatic() && !method.owner().orElseThrow().isAction())
+                    .forEach(method -> usedNames.add(method.generatedName()));
+        }
+        HostMembers.of(role).stream()
+                .flatMap(member -> Symbols.declaredBy(member).stream())
+                .filter(member -> member.kind() == ElementKind.METHOD)
+                .forEach(method -> usedNames.add(method.name()));
         return usedNames;
     }
 
     private static ActionText generateActionMethod(
             Declared action, HelperMethodRegistry helperMethods, boolean copyVerbatim) {
-        var stepMethod = stepMethod(action);
-        var methodName = Names.method(action.name());
-        if (!copyVerbatim) {
+        var stepMethod = action.apiMethod("step");
+        var methodName = Names.method(action);
+        if (!copyVerbatim && stepMethod.isPresent()) {
             try {
-                return new ActionMethodGenerator(helperMethods, action, stepMethod)
+                return new ActionMethodGenerator(helperMethods, action, stepMethod.get())
                         .generate(methodName);
             } catch (UnconvertibleException _) {
                 // Fall back to copying the action.
@@ -118,19 +135,11 @@ public record HostCode(
         return new VerbatimActionGenerator(helperMethods, action, stepMethod).generate(methodName);
     }
 
-    private static MethodDeclaration stepMethod(Declared action) {
-        return action.method("step")
-                .orElseThrow(() ->
-                        new Ungeneratable(
-                                "cannot generate code from an inherited or overloaded"
-                                        + " `step` method; declare exactly one in "
-                                        + action.name()));
-    }
-
     private static List<String> copiedConstants(
             Declared action, HelperMethodRegistry helperMethods) {
         return action.fields().stream()
                 .filter(FieldDeclaration::isStatic)
+                .filter(field -> !CheckerOnly.isOmitted(field))
                 .map(field -> copied(action.text(), field, helperMethods.typeNames()))
                 .toList();
     }
@@ -145,23 +154,30 @@ public record HostCode(
                     i < actions.size()
                             ? actions.get(i).text()
                             : calledHelpers.get(i - actions.size()).methodSource();
-            helperMethods.convertedHelpers().stream()
-                    .filter(helper ->
-                            firstCallIndex(callerSource, helper) >= 0
-                                    && !calledHelpers.contains(helper))
-                    .sorted(Comparator.comparingInt(helper -> firstCallIndex(callerSource, helper)))
+            methodsCalledOnThis(callerSource).stream()
+                    .flatMap(name ->
+                            helperMethods.convertedHelpers().stream()
+                                    .filter(it -> it.name().equals(name)))
+                    .filter(helper -> !calledHelpers.contains(helper))
                     .forEach(calledHelpers::add);
         }
         return calledHelpers;
     }
 
-    /// Returns the index of the first call of the helper in the text, or -1.
-    private static int firstCallIndex(String callerSource, HelperMethod helper) {
-        var methodName = helper.name();
-        var callMatcher =
-                Pattern.compile("(?<![.\\w])" + methodName + "\\(|this::" + methodName + "\\b")
-                        .matcher(callerSource);
-        return callMatcher.find() ? callMatcher.start() : -1;
+    /// Returns the methods that generated code calls without a qualifier or refers to with
+    /// `this::`. Each helper has a name of its own within the host.
+    private static Set<String> methodsCalledOnThis(String code) {
+        var names = new LinkedHashSet<String>();
+        var tokens = Tokens.significant(code);
+        for (int i = 2; i < tokens.size() - 1; i++) {
+            var previousToken = tokens.get(i - 1);
+            if (previousToken.is("::")
+                    ? tokens.get(i - 2).is("this")
+                    : !previousToken.is(".") && tokens.get(i + 1).is("(")) {
+                names.add(tokens.get(i).text());
+            }
+        }
+        return names;
     }
 
     /// Returns a member's doc comment and source, with the type names of the generated code.

@@ -1,12 +1,12 @@
 package dev.ironwright.protocols.generator.steps;
 
-import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.DataKey;
 import com.github.javaparser.ast.body.BodyDeclaration;
-import com.github.javaparser.ast.body.FieldDeclaration;
-import com.github.javaparser.ast.body.MethodDeclaration;
-import com.github.javaparser.ast.body.TypeDeclaration;
-import com.github.javaparser.ast.expr.NameExpr;
-import com.github.javaparser.ast.type.ClassOrInterfaceType;
+import com.github.javaparser.ast.body.InitializerDeclaration;
+
+import dev.ironwright.protocols.generator.source.CheckerOnly;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.List;
 
@@ -14,52 +14,53 @@ import java.util.List;
 /// nested types, and static members that do not refer to the record's type.
 public final class HostMembers {
 
+    /// Caches the result in the syntax tree, because the rewriting of most names needs it.
+    private static final DataKey<List<BodyDeclaration<?>>> COPIED_MEMBERS = new DataKey<>() {};
+
     private HostMembers() {}
 
     public static List<BodyDeclaration<?>> of(Role role) {
-        return role.hasFields()
-                ? role.state().node().getMembers().stream()
-                        .filter(member -> isCopiedToHost(member, role.state().name()))
-                        .toList()
-                : List.of();
+        var state = role.state().node();
+        if (!state.containsData(COPIED_MEMBERS)) {
+            state.setData(
+                    COPIED_MEMBERS,
+                    state.getMembers().stream()
+                            .filter(member -> role.hasFields() && isCopiedToHost(member, role))
+                            .toList());
+        }
+        return state.getData(COPIED_MEMBERS);
     }
 
-    static boolean hasMemberNamed(Role role, String name) {
-        return of(role).stream().anyMatch(member -> declares(member, name));
+    static boolean has(Role role, Symbol member) {
+        return member.isMemberOf(role.state().symbol())
+                && of(role).stream().anyMatch(each -> Symbols.declaredBy(each).contains(member));
     }
 
-    /// Returns whether the member declares the name.
+    /// @deprecated Use [Symbols#declaredBy].
+    @Deprecated
     public static boolean declares(BodyDeclaration<?> member, String name) {
-        return switch (member) {
-            case MethodDeclaration method -> method.getNameAsString().equals(name);
-            case TypeDeclaration<?> type -> type.getNameAsString().equals(name);
-            case FieldDeclaration field ->
-                    field.getVariables().stream()
-                            .anyMatch(variable -> variable.getNameAsString().equals(name));
-            default -> false;
-        };
+        return Symbols.declaredBy(member).stream().anyMatch(each -> each.name().equals(name));
     }
 
-    private static boolean isCopiedToHost(BodyDeclaration<?> member, String stateTypeName) {
-        return switch (member) {
-            case TypeDeclaration<?> _ -> true;
-            case MethodDeclaration method ->
-                    method.isStatic() && !mentionsType(method, stateTypeName);
-            case FieldDeclaration field -> field.isStatic() && !mentionsType(field, stateTypeName);
-            default -> false;
-        };
+    private static boolean isCopiedToHost(BodyDeclaration<?> member, Role role) {
+        var symbols = Symbols.declaredBy(member);
+        if (symbols.isEmpty() || CheckerOnly.isOmitted(member)) {
+            return false;
+        }
+        return member.isTypeDeclaration()
+                || symbols.stream()
+                                .allMatch(it ->
+                                        it.isStatic()
+                                                && !role.hasMember(it)
+                                                && !isInitializedByBlock(it))
+                        && !Symbols.in(member).contains(role.state().symbol());
     }
 
-    private static boolean mentionsType(Node syntaxNode, String stateTypeName) {
-        return syntaxNode
-                        .findFirst(
-                                ClassOrInterfaceType.class,
-                                type -> type.getNameAsString().equals(stateTypeName))
-                        .isPresent()
-                || syntaxNode
-                        .findFirst(
-                                NameExpr.class,
-                                name -> SyntaxPatterns.isNameExpression(name, stateTypeName))
-                        .isPresent();
+    private static boolean isInitializedByBlock(Symbol member) {
+        return member.kind().isField()
+                && member.references().stream()
+                        .anyMatch(it ->
+                                SyntaxPatterns.findAncestor(it, InitializerDeclaration.class)
+                                        .isPresent());
     }
 }

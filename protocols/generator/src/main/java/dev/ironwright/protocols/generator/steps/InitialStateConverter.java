@@ -1,7 +1,5 @@
 package dev.ironwright.protocols.generator.steps;
 
-import com.github.javaparser.ast.Node;
-import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.expr.ConditionalExpr;
 import com.github.javaparser.ast.expr.Expression;
@@ -12,6 +10,8 @@ import com.github.javaparser.ast.stmt.BlockStmt;
 
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,38 +21,44 @@ import java.util.Optional;
 final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
 
     private final ExpressionRewriter rewriter;
-    private final MethodDeclaration setupMethod;
     private final FactoryNames factoryNames;
-    private boolean appliesOutcome;
-    private boolean needsStateConstructor;
+    private final Usage usage;
+    private final boolean inlinesVariables;
 
+    /// @param inlinesVariables whether a variable of `setup` may be replaced by its initializer
     InitialStateConverter(
-            ExpressionRewriter rewriter, MethodDeclaration setupMethod, FactoryNames factoryNames) {
+            ExpressionRewriter rewriter,
+            FactoryNames names,
+            Usage usage,
+            boolean inlinesVariables) {
         this.rewriter = rewriter;
-        this.setupMethod = setupMethod;
-        this.factoryNames = factoryNames;
+        this.factoryNames = names;
+        this.usage = usage;
+        this.inlinesVariables = inlinesVariables;
     }
 
     /// The identifiers available in a generated host's factory method.
     ///
     /// @param hostArguments the constructor arguments that precede the state
     /// @param outboxName the name of the outbox
-    record FactoryNames(List<String> hostArguments, String outboxName, String choiceExpression) {}
+    record FactoryNames(
+            List<String> hostArguments,
+            String at,
+            String bounds,
+            String outboxName,
+            String choiceExpression) {}
 
-    /// Returns whether any return statement applies an `Outcome` value.
-    boolean appliesOutcome() {
-        return appliesOutcome;
+    /// Records the parameters and support members that the generated statements need.
+    static final class Usage {
+        boolean appliesOutcome;
+        boolean takesState;
+        boolean sends;
     }
 
     /// Returns the strategy for a method that returns a state instead of an outcome.
     ReturnRewriter.ReturnConverter stateReturnConverter() {
         return (stateExpression, branchExit, _) ->
                 returnHostInState(stateExpression, List.of(), branchExit);
-    }
-
-    /// Returns whether any return statement constructs the host from a state record.
-    boolean needsStateConstructor() {
-        return needsStateConstructor || appliesOutcome;
     }
 
     @Override
@@ -66,15 +72,22 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
                 && ((MethodCallExpr) returnedValue).getArguments().size() == 2) {
             return convertBinaryChoice((MethodCallExpr) returnedValue, branchExit, returnRewriter);
         }
-        appliesOutcome = true;
+        return applyOutcome(rewriter.rewrite(returnedValue), branchExit);
+    }
+
+    /// Returns statements that create the host from an `Outcome` value.
+    List<String> applyOutcome(String outcome, BranchExit exit) {
+        usage.appliesOutcome = true;
+        usage.takesState = true;
+        usage.sends = true;
         rewriter.helperMethods().requireStateRecord();
         var arguments = new ArrayList<>(factoryNames.hostArguments());
         if (!arguments.contains(factoryNames.outboxName())) {
             arguments.add(factoryNames.outboxName());
         }
-        arguments.add(rewriter.rewrite(returnedValue));
+        arguments.add(outcome);
         arguments.add(factoryNames.choiceExpression());
-        return branchExit.statements("startOf(" + String.join(", ", arguments) + ")");
+        return exit.statements("startOf(" + String.join(", ", arguments) + ")");
     }
 
     private List<String> convertBinaryChoice(
@@ -116,38 +129,30 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
         return lines;
     }
 
-    /// Returns the initializer of the local variable with this name in the model's `setupMethod`
-    /// method. Returns empty if there is none, or if an inner variable shadows it.
+    /// Returns the initializer of a variable that is declared directly in `setup`.
     private Optional<Expression> setupInitializerOf(NameExpr name) {
-        if (rewriter.scope().localVariableNames().contains(name.getNameAsString())) {
-            return Optional.empty();
-        }
-        return setupMethod.findAll(VariableDeclarator.class).stream()
-                .filter(variable -> variable.getNameAsString().equals(name.getNameAsString()))
-                .filter(this::isDirectlyInSetup)
-                .findFirst()
-                .flatMap(VariableDeclarator::getInitializer);
-    }
-
-    private boolean isDirectlyInSetup(Node node) {
-        return SyntaxPatterns.findAncestor(node, BlockStmt.class)
-                .filter(block ->
-                        setupMethod.getBody().filter(body -> Nodes.same(body, block)).isPresent())
-                .isPresent();
+        var setupBody = rewriter.helperMethods().model().setup().getBody().orElseThrow();
+        return inlinesVariables
+                        && Symbols.of(name).flatMap(Symbol::declaration).orElse(null)
+                                instanceof VariableDeclarator variable
+                        && SyntaxPatterns.findAncestor(variable, BlockStmt.class)
+                                .filter(block -> Nodes.same(block, setupBody))
+                                .isPresent()
+                ? variable.getInitializer()
+                : Optional.empty();
     }
 
     private boolean isStateCreation(ObjectCreationExpr creation) {
         var stateType = rewriter.scope().role().state();
         return rewriter.scope().role().hasFields()
-                && SyntaxPatterns.hasSimpleName(creation.getType(), stateType.name())
-                && creation.getArguments().size() == stateType.components().size()
+                && SyntaxPatterns.callsCanonicalConstructor(creation, stateType)
                 && Copies.of(stateType).isPresent();
     }
 
     /// Rewrites an expression for the initial state as an argument of the generated host's
     /// constructor, and records that the host needs a constructor that takes a state record.
     private String stateRecordArgument(Expression stateExpression) {
-        needsStateConstructor = true;
+        usage.takesState = true;
         rewriter.helperMethods().requireStateRecord();
         return rewriter.rewrite(stateExpression);
     }
@@ -167,6 +172,7 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
         if (sends.isEmpty()) {
             return branchExit.statements(constructorCall);
         }
+        usage.sends = true;
         var lines = new ArrayList<String>();
         for (var send : sends) {
             var arguments = rewriter.rewriteArguments(List.of(send.recipient(), send.message()));

@@ -2,8 +2,12 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.Parameter;
+import com.github.javaparser.ast.expr.NameExpr;
 
 import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashSet;
 import java.util.Optional;
@@ -20,39 +24,38 @@ import java.util.Set;
 record MethodScope(
         Declared declaringType,
         Role role,
-        Optional<String> stateParameterName,
-        Optional<String> localParameterName,
+        Optional<Symbol> stateParameterName,
+        Optional<Symbol> localParameterName,
         Optional<String> boundsComponentName,
         Set<String> actionParameterNames,
         Set<String> localVariableNames) {
 
     /// Returns the scope of a method of an action.
     static MethodScope ofActionMethod(
-            Declared declaringType,
+            Declared owner,
             Role role,
-            Optional<String> stateParameterName,
-            Optional<String> localParameterName,
-            String boundsTypeName,
+            Optional<Symbol> self,
+            Optional<Symbol> at,
+            ModelSource model,
             Node method) {
-        var boundsComponentName =
-                declaringType.components().stream()
-                        .filter(component ->
-                                SyntaxPatterns.hasSimpleName(component.getType(), boundsTypeName))
+        var bounds =
+                owner.components().stream()
+                        .filter(model::isBounds)
                         .map(Parameter::getNameAsString)
                         .findFirst();
-        var actionParameterNames = new HashSet<>(declaringType.componentNames());
-        boundsComponentName.ifPresent(actionParameterNames::remove);
-        var localVariableNames = Names.variablesDeclaredIn(method);
-        stateParameterName.ifPresent(localVariableNames::remove);
-        localParameterName.ifPresent(localVariableNames::remove);
+        var actionParameters = new HashSet<>(owner.componentNames());
+        bounds.ifPresent(actionParameters::remove);
+        var localVariables = Names.variablesDeclaredIn(method);
+        self.map(Symbol::name).ifPresent(localVariables::remove);
+        at.map(Symbol::name).ifPresent(localVariables::remove);
         return new MethodScope(
-                declaringType,
+                owner,
                 role,
-                stateParameterName,
-                localParameterName,
-                boundsComponentName,
-                Set.copyOf(actionParameterNames),
-                Set.copyOf(localVariableNames));
+                self,
+                at,
+                bounds,
+                Set.copyOf(actionParameters),
+                Set.copyOf(localVariables));
     }
 
     /// Returns the scope of a method of the state record.
@@ -69,6 +72,17 @@ record MethodScope(
 
     boolean isStateMethod() {
         return declaringType.type() == role.state().type();
+    }
+
+    boolean isActionMethod() {
+        return declaringType.symbol().isAction();
+    }
+
+    /// Returns the component of the owner that an unqualified name refers to, if any.
+    Optional<String> component(NameExpr name) {
+        return Symbols.of(name)
+                .filter(it -> it.isMemberOf(declaringType.symbol()) && !it.isStatic())
+                .map(Symbol::name);
     }
 
     /// Returns whether the name is a state field of the host.

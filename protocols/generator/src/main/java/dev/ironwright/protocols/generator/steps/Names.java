@@ -5,8 +5,11 @@ import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.expr.TypePatternExpr;
 
+import dev.ironwright.protocols.generator.source.Declared;
+
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -16,8 +19,17 @@ import javax.lang.model.SourceVersion;
 public final class Names {
 
     /// The methods of `Object` that an action's method must not be named after.
-    private static final Set<String> OBJECT_METHOD_NAMES =
-            Set.of("wait", "notify", "notifyAll", "finalize", "getClass", "clone", "toString");
+    static final Set<String> OBJECT_METHOD_NAMES =
+            Set.of(
+                    "wait",
+                    "notify",
+                    "notifyAll",
+                    "finalize",
+                    "getClass",
+                    "clone",
+                    "toString",
+                    "hashCode",
+                    "equals");
 
     private Names() {}
 
@@ -39,6 +51,11 @@ public final class Names {
         return SourceVersion.isKeyword(name) || OBJECT_METHOD_NAMES.contains(name)
                 ? name + "Step"
                 : name;
+    }
+
+    static String method(Declared action) {
+        var name = method(action.type().getSimpleName());
+        return List.of("snapshot", "become", "perform").contains(name) ? name + "Step" : name;
     }
 
     public static String decapitalized(String name) {

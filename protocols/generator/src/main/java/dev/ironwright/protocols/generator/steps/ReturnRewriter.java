@@ -16,6 +16,7 @@ import com.github.javaparser.ast.stmt.Statement;
 import com.github.javaparser.ast.stmt.SwitchEntry;
 import com.github.javaparser.ast.stmt.YieldStmt;
 
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
@@ -27,9 +28,13 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Rewrites the return statements of a method body, preserving the rest of its source text.
 final class ReturnRewriter implements Edits.Rule {
+
+    private static final Pattern ELSE_ON_NEXT_LINE = Pattern.compile("}\\s*\n\\s*else\\b");
+    private static final Pattern BLOCK_ON_NEXT_LINE = Pattern.compile("->\\s*\n\\s*\\{\n");
 
     private final ExpressionRewriter rewriter;
     private final ReturnConverter returnConverter;
@@ -38,10 +43,11 @@ final class ReturnRewriter implements Edits.Rule {
     /// The statements that yield the value of a returned switch expression.
     private final Set<Node> resultYields = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private ReturnRewriter(ExpressionRewriter rewriter, ReturnConverter returnConverter) {
+    private ReturnRewriter(
+            Node code, ExpressionRewriter rewriter, ReturnConverter returnConverter) {
         this.rewriter = rewriter;
         this.returnConverter = returnConverter;
-        this.sourceText = rewriter.scope().declaringType().text();
+        this.sourceText = Text.containing(code);
     }
 
     /// A strategy for converting a returned expression into statements.
@@ -77,13 +83,14 @@ final class ReturnRewriter implements Edits.Rule {
 
     static String rewriteBody(
             BlockStmt body, ExpressionRewriter rewriter, ReturnConverter returnConverter) {
-        var returnRewriter = new ReturnRewriter(rewriter, returnConverter);
+        var returnRewriter = new ReturnRewriter(body, rewriter, returnConverter);
         var bodyText = Edits.apply(returnRewriter.sourceText, body, returnRewriter);
-        return Indent.stripContinuationLines(
+        bodyText =
+                Indent.stripContinuationLines(
                         bodyText,
-                        returnRewriter.sourceText.indent(returnRewriter.sourceText.end(body) - 1))
-                .replaceAll("}\\s*\n\\s*else\\b", "} else")
-                .replaceAll("->\\s*\n\\s*\\{\n", "-> {\n");
+                        returnRewriter.sourceText.indent(returnRewriter.sourceText.end(body) - 1));
+        bodyText = Tokens.replaceAll(bodyText, ELSE_ON_NEXT_LINE, _ -> "} else");
+        return Tokens.replaceAll(bodyText, BLOCK_ON_NEXT_LINE, _ -> "-> {\n");
     }
 
     /// Returns the statements for a body that consists of one expression.
@@ -91,7 +98,7 @@ final class ReturnRewriter implements Edits.Rule {
             Expression returnedValue,
             ExpressionRewriter rewriter,
             ReturnConverter returnConverter) {
-        return new ReturnRewriter(rewriter, returnConverter)
+        return new ReturnRewriter(returnedValue, rewriter, returnConverter)
                 .convertResult(returnedValue, returnConverter.exitKind(true));
     }
 
@@ -257,7 +264,10 @@ final class ReturnRewriter implements Edits.Rule {
         var commentedStatements = new ArrayList<String>();
         for (var comment : oldStatement.getAllContainedComments()) {
             if (!newText.contains(comment.getContent().strip())) {
-                commentedStatements.add("// " + comment.getContent().strip());
+                comment.getContent()
+                        .strip()
+                        .lines()
+                        .forEach(line -> commentedStatements.add("// " + line.strip()));
             }
         }
         commentedStatements.addAll(statements);

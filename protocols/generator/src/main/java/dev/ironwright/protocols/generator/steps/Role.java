@@ -4,6 +4,8 @@ import com.github.javaparser.ast.body.Parameter;
 
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,7 @@ public record Role(
     public static Role of(ModelSource model, Declared stateType, List<Declared> actions) {
         var typeNames = new HashSet<String>();
         model.types().forEach(type -> typeNames.add(type.name()));
+        ModelSource.nested(stateType).forEach(type -> typeNames.add(type.name()));
         var fieldNames = Set.copyOf(stateType.componentNames());
         var isRecord = stateType.type().isRecord();
         return new Role(
@@ -48,8 +51,7 @@ public record Role(
     private static String boundsName(ModelSource model, List<Declared> actions) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())
-                .filter(component ->
-                        SyntaxPatterns.hasSimpleName(component.getType(), model.bounds()))
+                .filter(model::isBounds)
                 .map(Parameter::getNameAsString)
                 .findFirst()
                 .orElse("bounds");
@@ -74,15 +76,42 @@ public record Role(
     /// Returns whether the generated class has a method of this name, not counting helpers.
     boolean hasMethod(String name) {
         return HostCode.RESERVED_METHOD_NAMES.contains(name)
+                || Names.OBJECT_METHOD_NAMES.contains(name)
                 || fields().contains(name)
-                || actions.stream().anyMatch(action -> Names.method(action.name()).equals(name));
+                || actions.stream().anyMatch(action -> Names.method(action).equals(name));
+    }
+
+    /// Returns whether the generator adds a method or field that has the same name as this one.
+    boolean hasMember(Symbol member) {
+        var name = member.generatedName();
+        return member.kind().isField()
+                ? fields().contains(name) || List.of(at, out, bounds).contains(name)
+                : hasMethod(name);
+    }
+
+    /// Returns the name of a support class, prefixed with `Host` if a model type would hide it.
+    public static String supportClassName(String name, ModelSource model, List<Role> roles) {
+        var isHidden =
+                model.type(name).isPresent()
+                        || roles.stream()
+                                .flatMap(role -> role.state().symbol().members())
+                                .anyMatch(member -> member.isType() && member.name().equals(name));
+        return isHidden ? "Host" + name : name;
     }
 
     /// Returns true if any action reads the bounds, so that the host needs a field for them.
+    public boolean readsBounds(ModelSource model) {
+        return actions.stream()
+                .flatMap(action -> action.components().stream())
+                .anyMatch(model::isBounds);
+    }
+
+    /// @deprecated Use [#readsBounds].
+    @Deprecated
     public boolean looksAtBounds(String boundsTypeName) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())
-                .anyMatch(component ->
-                        SyntaxPatterns.hasSimpleName(component.getType(), boundsTypeName));
+                .flatMap(component -> Symbols.of(component.getType()).stream())
+                .anyMatch(type -> type.name().equals(boundsTypeName));
     }
 }

@@ -75,7 +75,7 @@ final class StateUpdateConverter {
     private boolean isCurrentState(Expression stateExpression) {
         return scope.isStateMethod()
                 ? stateExpression instanceof ThisExpr
-                : SyntaxPatterns.isNameExpression(stateExpression, scope.stateParameterName());
+                : SyntaxPatterns.isVariable(stateExpression, scope.stateParameterName());
     }
 
     private static FieldUpdates singleUpdate(String line, List<String> modifiedFields) {
@@ -107,9 +107,7 @@ final class StateUpdateConverter {
     /// Converts a constructor call such as `new Acceptor(ballot, self.vote)` to assignments
     /// of the fields that change.
     private Optional<FieldUpdates> toAssignments(ObjectCreationExpr creation) {
-        var components = scope.role().state().components();
-        if (!SyntaxPatterns.hasSimpleName(creation.getType(), scope.role().state().name())
-                || creation.getArguments().size() != components.size()) {
+        if (!SyntaxPatterns.callsCanonicalConstructor(creation, scope.role().state())) {
             return Optional.empty();
         }
         return Copies.of(scope.role().state())

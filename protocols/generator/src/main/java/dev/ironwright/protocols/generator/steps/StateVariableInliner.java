@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator.steps;
 
-import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.NameExpr;
@@ -10,6 +9,7 @@ import com.github.javaparser.ast.stmt.ReturnStmt;
 import com.github.javaparser.ast.stmt.Statement;
 
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.Optional;
 
@@ -25,8 +25,7 @@ final class StateVariableInliner {
                 .filter(returnStatement -> isNextStateOf(returnStatement, variableUse))
                 .flatMap(StateVariableInliner::previousStatement)
                 .flatMap(StateVariableInliner::declaredVariable)
-                .filter(variable ->
-                        variable.getNameAsString().equals(variableUse.getNameAsString()))
+                .filter(variable -> Symbols.is(variable, Symbols.of(variableUse)))
                 .filter(variable -> isUsedOnce(variableUse))
                 .flatMap(VariableDeclarator::getInitializer);
     }
@@ -68,10 +67,8 @@ final class StateVariableInliner {
     }
 
     private static boolean isUsedOnce(NameExpr variableUse) {
-        return SyntaxPatterns.findAncestor(variableUse, MethodDeclaration.class)
-                .filter(method ->
-                        method.findAll(NameExpr.class, name -> name.equals(variableUse)).size()
-                                == 1)
+        return Symbols.of(variableUse)
+                .filter(variable -> variable.references().size() == 1)
                 .isPresent();
     }
 

@@ -1,14 +1,27 @@
 package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.BodyDeclaration;
+import com.github.javaparser.ast.body.MethodDeclaration;
+import com.github.javaparser.ast.body.TypeDeclaration;
+import com.github.javaparser.ast.expr.AssignExpr;
 import com.github.javaparser.ast.expr.EnclosedExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.FieldAccessExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.ObjectCreationExpr;
 import com.github.javaparser.ast.expr.ThisExpr;
+import com.github.javaparser.ast.expr.TypeExpr;
+import com.github.javaparser.ast.expr.UnaryExpr;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 import com.github.javaparser.ast.type.Type;
+
+import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -34,20 +47,66 @@ final class SyntaxPatterns {
                 : expression;
     }
 
-    static boolean isNameExpression(Node node, String name) {
-        return node instanceof NameExpr nameExpression
-                && nameExpression.getNameAsString().equals(name);
+    /// Returns whether the node is a use of the variable.
+    static boolean isVariable(Node node, Optional<Symbol> variable) {
+        return node instanceof NameExpr && Symbols.is(node, variable);
     }
 
-    static boolean isNameExpression(Node node, Optional<String> name) {
-        return name.isPresent() && isNameExpression(node, name.get());
+    /// Returns the part before the `.` or `::` of a qualified name, call or method reference.
+    static Optional<? extends Node> qualifier(Node node) {
+        return switch (node) {
+            case ClassOrInterfaceType type -> type.getScope();
+            case MethodCallExpr call -> call.getScope();
+            case FieldAccessExpr access -> Optional.of(access.getScope());
+            case MethodReferenceExpr reference -> Optional.of(reference.getScope());
+            default -> Optional.empty();
+        };
+    }
+
+    /// Returns the member that the node qualifies, such as `epoch` for `self` in `self.epoch`.
+    static Optional<Symbol> selectedMember(Node node) {
+        return node.getParentNode()
+                .flatMap(parent ->
+                        parent instanceof TypeExpr
+                                ? selectedMember(parent)
+                                : qualifier(parent)
+                                        .filter(it -> Nodes.same(it, node))
+                                        .flatMap(_ -> Symbols.of(parent)));
+    }
+
+    /// Returns whether the node assigns to the variable or increments it.
+    static boolean isAssignment(Node node, Symbol variable) {
+        return node instanceof AssignExpr assignment && Symbols.is(assignment.getTarget(), variable)
+                || node instanceof UnaryExpr unary
+                        && unary.getOperator().asString().length() == 2
+                        && Symbols.is(unary.getExpression(), variable);
+    }
+
+    static boolean isReassigned(Symbol variable) {
+        return variable.references().stream()
+                .flatMap(name -> name.getParentNode().flatMap(Node::getParentNode).stream())
+                .anyMatch(node -> isAssignment(node, variable));
+    }
+
+    static boolean isAccessor(MethodDeclaration method, String component) {
+        return method.getNameAsString().equals(component) && method.getParameters().isEmpty();
+    }
+
+    /// Returns whether the code declares a class with members, in which `this` and unqualified
+    /// names have another meaning.
+    static boolean hasClassBody(Node code) {
+        return code.findFirst(
+                        BodyDeclaration.class,
+                        member -> !Nodes.same(member, code) && !(member instanceof TypeDeclaration))
+                .isPresent();
     }
 
     /// True for a call such as `skip(…)` or `Outcome.to(…)`.
     static boolean isOutcomeFactory(MethodCallExpr call) {
-        var scope = call.getScope();
-        return OUTCOME_FACTORY_NAMES.contains(call.getNameAsString())
-                && (isCallOnThis(call) || isNameExpression(scope.orElseThrow(), "Outcome"));
+        var name = call.getNameAsString();
+        return OUTCOME_FACTORY_NAMES.contains(name)
+                && (Symbols.isApi(call, "Outcome." + name)
+                        || isCallOnThis(call) && Symbols.isApi(call, "Action." + name));
     }
 
     static boolean isOutcomeFactory(Expression expression, String name) {
@@ -72,7 +131,8 @@ final class SyntaxPatterns {
         var methodName = call.getNameAsString();
         if (call.getArguments().size() != 2
                 || call.getScope().isEmpty()
-                || !(methodName.equals("send") || methodName.equals("broadcast"))) {
+                || !(Symbols.isApi(call, "Outcome.Move.send")
+                        || Symbols.isApi(call, "Outcome.Move.broadcast"))) {
             return Optional.empty();
         }
         return parseMove(call.getScope().get())
@@ -84,15 +144,15 @@ final class SyntaxPatterns {
     }
 
     /// Returns the name in `x.name` or `x.name()`, if `x` is the given variable.
-    static Optional<String> accessedMemberName(Node node, Optional<String> variableName) {
+    static Optional<String> accessedMemberName(Node node, Optional<Symbol> variableName) {
         if (node instanceof FieldAccessExpr fieldAccess
-                && isNameExpression(fieldAccess.getScope(), variableName)) {
+                && isVariable(fieldAccess.getScope(), variableName)) {
             return Optional.of(fieldAccess.getNameAsString());
         }
         return node instanceof MethodCallExpr call
                         && call.getArguments().isEmpty()
                         && call.getScope()
-                                .filter(scope -> isNameExpression(scope, variableName))
+                                .filter(scope -> isVariable(scope, variableName))
                                 .isPresent()
                 ? Optional.of(call.getNameAsString())
                 : Optional.empty();
@@ -113,16 +173,18 @@ final class SyntaxPatterns {
 
     /// Returns the node's nearest ancestor of the given class.
     static <T> Optional<T> findAncestor(Node node, Class<T> ancestorClass) {
-        return node.getParentNode()
-                .flatMap(parent ->
-                        ancestorClass.isInstance(parent)
-                                ? Optional.of(ancestorClass.cast(parent))
-                                : findAncestor(parent, ancestorClass));
+        return Nodes.ancestors(node, ancestorClass).findFirst();
     }
 
-    /// Returns whether the type has this simple name, ignoring any qualifier.
-    static boolean hasSimpleName(Type type, String name) {
-        return type instanceof ClassOrInterfaceType classType
-                && classType.getNameAsString().equals(name);
+    /// Returns whether the type is the declared one.
+    static boolean isType(Type type, Declared declaration) {
+        return Symbols.is(type, declaration.symbol());
+    }
+
+    /// Returns whether the expression passes one argument for each component of the record.
+    static boolean callsCanonicalConstructor(ObjectCreationExpr creation, Declared record) {
+        return isType(creation.getType(), record)
+                && creation.getArguments().size() == record.components().size()
+                && Symbols.of(creation).filter(Symbol::isCanonicalConstructor).isPresent();
     }
 }

@@ -1,35 +1,44 @@
 package dev.ironwright.protocols.generator.steps;
 
+import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
-import com.github.javaparser.ast.body.RecordDeclaration;
-import com.github.javaparser.ast.body.TypeDeclaration;
+import com.github.javaparser.ast.body.BodyDeclaration;
+import com.github.javaparser.ast.body.CompactConstructorDeclaration;
+import com.github.javaparser.ast.body.ConstructorDeclaration;
+import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.expr.ClassExpr;
 import com.github.javaparser.ast.expr.FieldAccessExpr;
-import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.MethodReferenceExpr;
-import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.SimpleName;
 import com.github.javaparser.ast.expr.ThisExpr;
-import com.github.javaparser.ast.expr.TypeExpr;
-import com.github.javaparser.ast.type.ClassOrInterfaceType;
+import com.github.javaparser.ast.stmt.SwitchEntry;
 
+import dev.ironwright.protocols.generator.source.CheckerOnly;
+import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.SupportTypes;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
+import dev.ironwright.protocols.generator.source.Text;
+import dev.ironwright.protocols.generator.source.Ungeneratable;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
-/// Maps model type names to their names in generated code.
+import javax.lang.model.element.ElementKind;
+
+/// Rewrites the names in model code so that they refer to the same declarations in generated
+/// code, and records those declarations in the project's [NameTable].
 ///
 /// The host class takes the name of its state record. If the code also uses the record as a
 /// value, the record is renamed and marked for inclusion.
 public final class TypeNames implements Edits.Rule {
-
-    private static final String API_PACKAGE = "dev.ironwright.protocols";
 
     /// The annotations that are kept in generated code.
     private static final Set<String> KEPT_ANNOTATIONS =
@@ -38,38 +47,67 @@ public final class TypeNames implements Edits.Rule {
     private final ModelSource model;
     private final List<Role> roles;
     private final Set<String> hostsUsingStateRecord;
-    private final Optional<Role> currentRole;
-    private final Set<String> componentNames;
+    private final NameTable table;
+    private final Function<Declared, String> canonicalNames;
+    private final Destination destination;
 
     private TypeNames(
-            ModelSource model,
             List<Role> roles,
-            Set<String> hostsUsingStateRecord,
-            Optional<Role> currentRole) {
-        this.model = model;
+            Set<String> states,
+            NameTable table,
+            Function<Declared, String> canonicalNames,
+            Destination destination) {
+        this.model = destination.model();
         this.roles = roles;
-        this.hostsUsingStateRecord = hostsUsingStateRecord;
-        this.currentRole = currentRole;
-        this.componentNames = model.componentNames();
+        this.hostsUsingStateRecord = states;
+        this.table = table;
+        this.canonicalNames = canonicalNames;
+        this.destination = destination;
     }
 
     public static TypeNames of(ModelSource model, List<Role> roles) {
-        return new TypeNames(model, roles, new TreeSet<>(), Optional.empty());
+        return of(model, roles, Declared::name);
+    }
+
+    /// Returns the mapping for code outside host classes.
+    ///
+    /// @param canonicalNames returns a type's canonical name in the generated project
+    public static TypeNames of(
+            ModelSource model, List<Role> roles, Function<Declared, String> canonicalNames) {
+        return new TypeNames(
+                roles,
+                new TreeSet<>(),
+                new NameTable(model, roles),
+                canonicalNames,
+                new Destination(model, Optional.empty(), Optional.empty()));
     }
 
     /// Returns the mapping for code inside the role's host class.
     public TypeNames inside(Role role) {
-        return new TypeNames(model, roles, hostsUsingStateRecord, Optional.of(role));
+        return at(new Destination(model, Optional.of(role), Optional.empty()));
+    }
+
+    /// Returns the mapping for a state record or action that is copied into the host class.
+    public TypeNames insideCopy(Role role, Declared type) {
+        return at(new Destination(model, Optional.of(role), Optional.of(type.symbol())));
+    }
+
+    private TypeNames at(Destination newDestination) {
+        return new TypeNames(roles, hostsUsingStateRecord, table, canonicalNames, newDestination);
     }
 
     ModelSource model() {
         return model;
     }
 
+    public NameTable table() {
+        return table;
+    }
+
     /// Returns the name of a support class, prefixed with `Host` if it clashes with a model
     /// type.
     public String runtime(String name) {
-        return model.type(name).isEmpty() ? name : "Host" + name;
+        return Role.supportClassName(name, model, roles);
     }
 
     /// Returns the host classes whose state record has been used as a value so far.
@@ -82,167 +120,268 @@ public final class TypeNames implements Edits.Rule {
         if (role.hasFields()) {
             hostsUsingStateRecord.add(role.host());
         }
-        return currentRole.filter(role::equals).isPresent()
+        return destination.role().filter(it -> it.host().equals(role.host())).isPresent()
                 ? role.stateType()
                 : role.stateTypeOutside();
+    }
+
+    /// Returns the name of a model type as written at the given node, and marks the type for
+    /// inclusion.
+    String nameOf(Declared type, Node location) {
+        return typeName(type.symbol(), location, Optional.empty());
     }
 
     @Override
     public Optional<String> replace(Node node) {
         return switch (node) {
-            case AnnotationExpr annotation
-                    when !KEPT_ANNOTATIONS.contains(annotation.getName().getIdentifier()) ->
-                    Optional.of("");
-            case ClassOrInterfaceType type -> rewriteType(type);
-            case FieldAccessExpr fieldAccess
-                    when isQualifier(fieldAccess) && fieldAccess.toString().equals(API_PACKAGE) ->
-                    Optional.of("");
-            case FieldAccessExpr fieldAccess
-                    when isQualifier(fieldAccess) && isQualifiedModelClass(fieldAccess) ->
-                    Optional.of(fieldAccess.getNameAsString());
-            case NameExpr name when isQualifier(name) -> rewriteQualifier(name);
-            case SimpleName name
-                    when name.getParentNode().orElse(null) instanceof MethodCallExpr call
-                            && call.getScope().isEmpty() ->
-                    qualifyProtocolCall(call);
-            case SimpleName name
-                    when name.getParentNode().orElse(null) instanceof FieldAccessExpr fieldAccess
-                            && isRecordField(fieldAccess) ->
-                    Optional.of(name.getIdentifier() + "()");
-            default -> Optional.empty();
+            case AnnotationExpr annotation ->
+                    KEPT_ANNOTATIONS.contains(annotation.getName().getIdentifier())
+                            ? Optional.empty()
+                            : Optional.of("");
+            case BodyDeclaration<?> member when isOmitted(member) -> Optional.of("");
+            case Modifier modifier when mustBeAccessible(modifier) -> Optional.of("");
+            case ThisExpr self when isProtocol(self) -> Optional.of(model.protocol().name());
+            case MethodReferenceExpr reference -> rewriteMethodReference(reference);
+            case SimpleName name -> rewriteName(name);
+            default -> isOmittedQualifier(node) ? Optional.of("") : Optional.empty();
         };
     }
 
-    /// Returns whether an expression such as `bounds.hosts` reads a record's field directly.
-    /// Generated code must call the accessor instead, because the record moves to its own
-    /// file.
-    private boolean isRecordField(FieldAccessExpr fieldAccess) {
-        var hasValueQualifier =
-                !(fieldAccess.getScope() instanceof ThisExpr)
-                        && !Character.isUpperCase(
-                                lastSegment(fieldAccess.getScope().toString()).charAt(0));
-        var name = fieldAccess.getNameAsString();
-        return hasValueQualifier
-                && componentNames.contains(name)
-                && (!name.equals("length") || isQualifiedByComponent(fieldAccess));
+    /// Returns whether the member is dropped from the copy of its type.
+    private boolean isOmitted(BodyDeclaration<?> member) {
+        var type = member.getParentNode().flatMap(Symbols::of);
+        return type.filter(it -> !model.isHome(it)).isPresent()
+                && !Symbols.is(member, destination.nestedCopy())
+                && CheckerOnly.isOmitted(member);
     }
 
-    /// Returns whether the qualifier, such as `bounds` in `bounds.length`, is a component of
-    /// the enclosing record. This distinguishes a record field named `length` from an array's
-    /// length.
-    private static boolean isQualifiedByComponent(FieldAccessExpr fieldAccess) {
-        return SyntaxPatterns.findAncestor(fieldAccess, RecordDeclaration.class).stream()
-                .flatMap(record -> record.getParameters().stream())
-                .anyMatch(component ->
-                        component.getNameAsString().equals(fieldAccess.getScope().toString()));
-    }
-
-    private static String lastSegment(String qualifiedName) {
-        return qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
-    }
-
-    private Optional<String> rewriteType(ClassOrInterfaceType type) {
-        var parent = type.getParentNode().orElseThrow();
-        if (parent instanceof ClassOrInterfaceType qualifiedType
-                && qualifiedType.getScope().filter(scope -> Nodes.same(scope, type)).isPresent()) {
-            return isOmittedQualifier(type.toString()) ? Optional.of("") : Optional.empty();
-        }
-        return roleWithStateType(type.getNameAsString())
-                .filter(_ -> !isShadowed(type, type.getNameAsString()))
-                .filter(_ -> !(parent instanceof ClassExpr) && !isScopeOfHostMember(parent))
-                .map(this::state);
-    }
-
-    private boolean isScopeOfHostMember(Node parent) {
-        return parent instanceof TypeExpr
-                && parent.getParentNode().orElseThrow() instanceof MethodReferenceExpr reference
-                && roleWithStateType(parent.toString())
-                        .filter(role -> HostMembers.hasMemberNamed(role, reference.getIdentifier()))
-                        .isPresent();
-    }
-
-    /// Returns whether the expression is the fully qualified name of a model class. Classes
-    /// that represent a host's state are excluded.
-    private boolean isQualifiedModelClass(FieldAccessExpr fieldAccess) {
-        return roleWithStateType(fieldAccess.getNameAsString()).isEmpty()
-                && model.type(fieldAccess.getNameAsString())
-                        .filter(declaredType ->
-                                declaredType.type().getName().equals(fieldAccess.toString()))
-                        .isPresent();
-    }
-
-    /// Returns whether generated code drops this qualifier from names. It drops the model's
-    /// packages, the API package, the protocol class and that class's interfaces.
-    private boolean isOmittedQualifier(String qualifier) {
-        return qualifier.equals(API_PACKAGE)
-                || model.isHome(qualifier)
-                || qualifier.equals(model.protocol().type().getPackageName())
-                || model.types().stream()
-                        .anyMatch(declaredType ->
-                                qualifier.equals(declaredType.type().getPackageName()));
-    }
-
-    /// Rewrites a qualifier that names the protocol class, as in `Lock.Host`, or a state
-    /// record, as in `Acceptor.FRESH`.
-    private Optional<String> rewriteQualifier(NameExpr name) {
-        var parent = name.getParentNode().orElseThrow();
-        var memberName =
-                parent instanceof FieldAccessExpr fieldAccess
-                        ? fieldAccess.getNameAsString()
-                        : ((MethodCallExpr) parent).getNameAsString();
-        if (model.isHome(name.getNameAsString())) {
-            return model.type(memberName)
-                    .map(_ -> "")
-                    .or(() -> Optional.of(model.protocol().name()));
-        }
-        return roleWithStateType(name.getNameAsString())
-                .filter(_ -> !isShadowed(name, name.getNameAsString()))
-                .filter(role -> role.hasFields() && !HostMembers.hasMemberNamed(role, memberName))
-                .map(this::state);
-    }
-
-    /// Qualifies a call of a protocol method, as in `Paxos.start(…)`, if a host method of the
-    /// same name would hide it.
-    private Optional<String> qualifyProtocolCall(MethodCallExpr call) {
-        var name = call.getNameAsString();
-        var isHiddenByHostMethod = roles.stream().anyMatch(role -> role.hasMethod(name));
-        var isProtocolMethod =
-                model.methods().stream().anyMatch(method -> method.getNameAsString().equals(name));
-        var isInEnclosingType =
-                SyntaxPatterns.findAncestor(call, TypeDeclaration.class)
-                        .filter(type -> !model.isHome(type))
-                        .filter(type -> !type.getMethodsByName(name).isEmpty())
-                        .isPresent();
-        return isProtocolMethod && isHiddenByHostMethod && !isInEnclosingType
-                ? Optional.of(model.protocol().name() + "." + name)
-                : Optional.empty();
-    }
-
-    private static boolean isQualifier(Node node) {
-        var parent = node.getParentNode().orElse(null);
-        return parent instanceof FieldAccessExpr fieldAccess
-                        && Nodes.same(fieldAccess.getScope(), node)
-                || parent instanceof MethodCallExpr call
-                        && call.getScope().filter(scope -> Nodes.same(scope, node)).isPresent();
-    }
-
-    /// Returns whether an enclosing type declares a nested type that shadows the named model
-    /// type.
-    private boolean isShadowed(Node node, String typeName) {
-        var enclosingType = SyntaxPatterns.findAncestor(node, TypeDeclaration.class).orElse(null);
-        if (enclosingType == null || model.isHome(enclosingType)) {
+    /// Returns whether the modifier is `private` on a member that code in another generated file
+    /// may use.
+    private boolean mustBeAccessible(Modifier modifier) {
+        if (modifier.getKeyword() != Modifier.Keyword.PRIVATE
+                || !(modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member)) {
             return false;
         }
-        var isDeclaredHere =
-                ((TypeDeclaration<?>) enclosingType)
-                        .getMembers().stream()
-                                .filter(TypeDeclaration.class::isInstance)
-                                .map(member -> (TypeDeclaration<?>) member)
-                                .anyMatch(member -> member.getNameAsString().equals(typeName));
-        return isDeclaredHere || isShadowed(enclosingType, typeName);
+        var symbols =
+                member instanceof ConstructorDeclaration
+                        ? member.getParentNode().flatMap(Symbols::of).stream().toList()
+                        : Symbols.declaredBy(member);
+        return symbols.stream().anyMatch(this::isUsedInOtherFile);
     }
 
-    private Optional<Role> roleWithStateType(String typeName) {
-        return roles.stream().filter(role -> role.state().name().equals(typeName)).findFirst();
+    private boolean isUsedInOtherFile(Symbol member) {
+        var type = member.withOwners().flatMap(each -> model.type(each).stream()).findFirst();
+        if (type.isEmpty()) {
+            return false;
+        }
+        var fileType = type.get().symbol();
+        // The codec refers to nested types, and hosts contain code from actions and `setup`.
+        return member.isType() && !member.equals(fileType)
+                || fileType.isAction() && destination.role().isEmpty()
+                || member.references().stream()
+                        .anyMatch(it -> !fileType.encloses(it) || CheckerOnly.contains(it));
+    }
+
+    /// Returns whether `this` is the protocol object, whose members all become static.
+    private boolean isProtocol(ThisExpr self) {
+        return self.getParentNode()
+                .filter(parent ->
+                        SyntaxPatterns.qualifier(parent)
+                                .filter(it -> Nodes.same(it, self))
+                                .isPresent())
+                .flatMap(Symbols::of)
+                .flatMap(Symbol::owner)
+                .filter(model::isHome)
+                .isPresent();
+    }
+
+    private Optional<String> rewriteMethodReference(MethodReferenceExpr reference) {
+        return Symbols.of(reference)
+                .map(method -> useMember(method, reference))
+                .filter(name -> !name.equals(reference.getIdentifier()))
+                .filter(_ -> !reference.getIdentifier().equals("new"))
+                .map(name ->
+                        Edits.apply(Text.containing(reference), reference.getScope(), this)
+                                + "::"
+                                + name);
+    }
+
+    private Optional<String> rewriteName(SimpleName name) {
+        var node = name.getParentNode().orElseThrow();
+        if (node instanceof ConstructorDeclaration
+                || node instanceof CompactConstructorDeclaration) {
+            return node.getParentNode().flatMap(Symbols::of).map(this::declaredName);
+        }
+        return Symbols.of(name)
+                .map(symbol ->
+                        symbol.declaration().filter(it -> Nodes.same(it, node)).isPresent()
+                                ? declaredName(symbol)
+                                : referenceText(symbol, node));
+    }
+
+    private String declaredName(Symbol symbol) {
+        return roleOfRecord(symbol).map(Role::stateType).orElse(symbol.generatedName());
+    }
+
+    private String referenceText(Symbol symbol, Node reference) {
+        var isQualified = SyntaxPatterns.qualifier(reference).isPresent();
+        if (symbol.isType()) {
+            if (isQualified && keepsQualifier(symbol)) {
+                // The codec refers to the types of components by their simple names.
+                if (symbol.owner().isEmpty()) {
+                    table.tryImportType(symbol);
+                }
+                return symbol.name();
+            }
+            return typeName(symbol, reference, SyntaxPatterns.selectedMember(reference));
+        }
+        var name = useMember(symbol, reference);
+        if (isQualified) {
+            return isRecordField(symbol, reference) ? name + "()" : name;
+        }
+        var isStatic = symbol.isStatic() || symbol.owner().filter(model::isHome).isPresent();
+        return isStatic && !isCaseLabel(symbol, reference) ? staticName(symbol, reference) : name;
+    }
+
+    /// Marks a method or variable for inclusion, and returns its simple name.
+    private String useMember(Symbol member, Node reference) {
+        var implementation = model.implementation(member);
+        requireAvailable(implementation, reference);
+        table.use(implementation);
+        return implementation.generatedName();
+    }
+
+    private static void requireAvailable(Symbol symbol, Node reference) {
+        var apiType = CheckerOnly.cause(symbol).filter(Symbol::isApi);
+        if (apiType.isPresent()) {
+            throw new Ungeneratable(
+                    ("%s: generated code cannot use %s, because the type %s exists only in the"
+                                    + " checker; move the code that hosts need to a separate"
+                                    + " declaration")
+                            .formatted(
+                                    Text.location(reference), symbol.name(), apiType.get().name()));
+        }
+    }
+
+    private static boolean isCaseLabel(Symbol symbol, Node reference) {
+        return symbol.kind() == ElementKind.ENUM_CONSTANT
+                && reference.getParentNode().orElseThrow() instanceof SwitchEntry;
+    }
+
+    /// Returns whether an expression such as `bounds.hosts` reads a record's field directly.
+    /// Generated code must call the accessor instead, because the record moves to its own file.
+    private static boolean isRecordField(Symbol field, Node reference) {
+        if (!(reference instanceof FieldAccessExpr access)
+                || access.getScope() instanceof ThisExpr
+                || field.isStatic()) {
+            return false;
+        }
+        return field.owner()
+                .filter(owner -> owner.kind() == ElementKind.RECORD)
+                .filter(owner -> !owner.encloses(reference) || !hasCustomAccessor(owner, field))
+                .isPresent();
+    }
+
+    private static boolean hasCustomAccessor(Symbol record, Symbol field) {
+        return record.members()
+                .flatMap(member -> member.declaration().stream())
+                .anyMatch(node ->
+                        node instanceof MethodDeclaration method
+                                && SyntaxPatterns.isAccessor(method, field.name()));
+    }
+
+    /// Returns the text for an unqualified reference to a static method or field.
+    private String staticName(Symbol reference, Node location) {
+        var member = model.implementation(reference);
+        var name = member.generatedName();
+        var owner = member.owner().orElseThrow();
+        var isShared = model.isHome(owner);
+        if (!isShared && destination.isInScope(member, location)) {
+            return name;
+        }
+        var qualifier = isShared ? model.protocol().symbol() : owner;
+        var isImportable =
+                !owner.isApi()
+                        && !owner.isLocalType()
+                        && roleOfRecord(owner).isEmpty()
+                        && !destination.hides(member, location);
+        if (isImportable && table.tryImportMember(name, qualifier)) {
+            requireAvailable(owner, location);
+            owner.withOwners().forEach(table::use);
+            return name;
+        }
+        return typeName(qualifier, location, Optional.of(member)) + "." + name;
+    }
+
+    /// Returns whether the node qualifies a type that has moved, like `Lock` in `Lock.Host`.
+    private boolean isOmittedQualifier(Node node) {
+        return SyntaxPatterns.selectedMember(node)
+                .filter(member -> member.isType() && !keepsQualifier(member))
+                .isPresent();
+    }
+
+    private boolean keepsQualifier(Symbol type) {
+        return !model.isHome(type)
+                && model.type(type).isEmpty()
+                && roleOfRecord(type).isEmpty()
+                && SupportTypes.replacing(type).isEmpty()
+                && CheckerOnly.cause(type).isEmpty();
+    }
+
+    /// Returns a name for the type that needs no further qualifier.
+    ///
+    /// @param selectedMember the member that the name qualifies, if any
+    private String typeName(Symbol type, Node location, Optional<Symbol> selectedMember) {
+        if (model.isHome(type)) {
+            return model.protocol().name();
+        }
+        if (type.isLocalType()
+                || destination
+                        .nestedCopy()
+                        .filter(type::equals)
+                        .filter(Symbol::isAction)
+                        .isPresent()) {
+            return type.generatedName();
+        }
+        requireAvailable(type, location);
+        var role = roleOfRecord(type);
+        if (role.isPresent()) {
+            var isHost =
+                    location.getParentNode().orElseThrow() instanceof ClassExpr
+                            || selectedMember
+                                    .filter(member -> HostMembers.has(role.get(), member))
+                                    .isPresent();
+            return isHost ? role.get().host() : state(role.get());
+        }
+        type.withOwners().forEach(table::use);
+        return SupportTypes.replacing(type)
+                .map(this::runtime)
+                .or(() -> model.type(type).map(it -> movedTypeName(it, location)))
+                .orElseGet(() -> importedTypeName(type, location));
+    }
+
+    private String movedTypeName(Declared type, Node location) {
+        return destination.hides(type.symbol(), location)
+                ? canonicalNames.apply(type)
+                : type.name();
+    }
+
+    /// Returns a name for a library type, or a type that stays nested in another.
+    private String importedTypeName(Symbol type, Node location) {
+        var owner = type.owner();
+        if (owner.isPresent() && destination.isInScope(type, location)
+                || !type.isApi()
+                        && !destination.hides(type, location)
+                        && table.tryImportType(type)) {
+            return type.name();
+        }
+        return owner.map(it -> typeName(it, location, Optional.of(type)) + "." + type.name())
+                .orElse(type.qualifiedName());
+    }
+
+    private Optional<Role> roleOfRecord(Symbol type) {
+        return roles.stream()
+                .filter(role -> role.hasFields() && role.state().symbol().equals(type))
+                .findFirst();
     }
 }

@@ -3,35 +3,56 @@ package dev.ironwright.protocols.generator.steps;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.MethodDeclaration;
+import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.expr.MarkerAnnotationExpr;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.SupportTypes;
+import dev.ironwright.protocols.generator.source.Symbols;
+import dev.ironwright.protocols.model.ActionType;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// Copies an action record into the host and generates a method that applies its outcome. This
 /// fallback works for every action, but is less readable than a rewritten method.
+///
+/// @param stepMethod empty if the action inherits its `stepMethod` method
 record VerbatimActionGenerator(
-        HelperMethodRegistry helperMethods, Declared action, MethodDeclaration stepMethod) {
+        HelperMethodRegistry helperMethods,
+        Declared action,
+        Optional<MethodDeclaration> stepMethod) {
 
-    private static final Set<String> ACTION_INTERFACE_NAMES =
-            Set.of("HostAction", "Receive", "ReadInbox");
     private static final Set<String> OVERRIDDEN_METHOD_NAMES = Set.of("step", "reads");
 
     ActionText generate(String methodName) {
         helperMethods.beginMethodEffects();
         helperMethods.requirePerformMethod();
-        var scope = MethodScope.ofStateMethod(helperMethods.role(), stepMethod);
+        var scope =
+                new MethodScope(
+                        action,
+                        helperMethods.role(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Set.of(),
+                        Set.copyOf(parameterNames()));
         var stateSnapshot = helperMethods.snapshotExpression(scope);
         var choiceParameters = new ChoiceParameters(helperMethods);
-        var choiceParameterName = choiceParameters.parameterName(action, stepMethod);
+        var choiceParameterName =
+                choiceParameters.parameterName(
+                        action,
+                        stepMethod.<Node>map(parameterName -> parameterName).orElse(action.node()));
         var parameters = parameterDeclarations();
         choiceParameterName.ifPresent(parameterName ->
                 parameters.add(choiceParameters.choiceTypeName() + " " + parameterName));
@@ -39,63 +60,108 @@ record VerbatimActionGenerator(
         var methodSource =
                 """
                 %spublic %s %s {
-                    var rule = new %s(%s);
-                    return perform(rule.step(%s, %s%s), %s);
+                    var %s = new %s(%s);
+                    return perform(%s.step(%s, %s%s), %s);
                 }\
                 """
                         .formatted(
                                 ActionMethodGenerator.docCommentText(action),
                                 helperMethods.typeNames().runtime("Step"),
                                 signature,
+                                unusedName("rule"),
                                 action.name(),
-                                String.join(", ", constructorArguments()),
+                                String.join(", ", components(scope)),
+                                unusedName("rule"),
                                 stateSnapshot,
                                 inputArgument(),
-                                helperMethods.role().at(),
+                                scope.fieldAccessText(helperMethods.role().at()),
                                 choiceParameterName.orElse(choiceParameters.noChoiceExpression()));
         return new ActionText(
-                action.name(), methodName, signature, methodSource, copiedRecordSource(methodName));
+                action.type().getSimpleName(),
+                methodName,
+                signature,
+                methodSource,
+                copiedRecordSource(methodName));
+    }
+
+    private List<String> parameterNames() {
+        return action.components().stream()
+                .filter(component -> !helperMethods.model().isBounds(component))
+                .map(Parameter::getNameAsString)
+                .toList();
+    }
+
+    private String unusedName(String name) {
+        var usedNames = new HashSet<>(parameterNames());
+        usedNames.add(helperMethods.role().bounds());
+        return Names.pick(usedNames, name);
     }
 
     private List<String> parameterDeclarations() {
         var typeNames = helperMethods.typeNames();
         var parameters = new ArrayList<String>();
         for (var component : action.components()) {
-            if (!SyntaxPatterns.hasSimpleName(
-                    component.getType(), helperMethods.boundsTypeName())) {
+            if (!helperMethods.model().isBounds(component)) {
                 parameters.add(Edits.apply(action.text(), component, typeNames));
             }
         }
         if (hasInputParameter()) {
-            var type = stepMethod.getParameter(1).getType();
-            parameters.add(Edits.apply(action.text(), type, typeNames) + " in");
+            var type =
+                    stepMethod
+                            .map(it ->
+                                    Edits.apply(
+                                            action.text(), it.getParameter(1).getType(), typeNames))
+                            .orElseGet(this::inheritedInputType);
+            parameters.add(type + " " + unusedName("in"));
         }
         return parameters;
     }
 
     private boolean hasInputParameter() {
-        return stepMethod.getParameters().size() == 3;
+        return !HostAction.class.isAssignableFrom(action.type());
+    }
+
+    private String inheritedInputType() {
+        var types = helperMethods.typeNames();
+        var message =
+                helperMethods
+                        .model()
+                        .model()
+                        .action(action.type().getSimpleName())
+                        .flatMap(ActionType::message)
+                        .flatMap(helperMethods.model()::find)
+                        .map(type -> types.nameOf(type, action.node()))
+                        .orElse(types.runtime("Message"));
+        var container = ReadInbox.class.isAssignableFrom(action.type()) ? "Inbox" : "Packet";
+        return "%s<%s>".formatted(types.runtime(container), message);
     }
 
     /// Returns the packet or inbox argument of `stepMethod`, followed by a comma, or "" if it has
     /// none.
     private String inputArgument() {
-        var hasFilter = action.method("reads").isPresent();
-        return !hasInputParameter() ? "" : hasFilter ? "in.where(rule::reads), " : "in, ";
+        var filter =
+                ActionMethodGenerator.hasFilter(action)
+                        ? ".where(%s::reads)".formatted(unusedName("rule"))
+                        : "";
+        return hasInputParameter() ? unusedName("in") + filter + ", " : "";
     }
 
-    private List<String> constructorArguments() {
+    private List<String> components(MethodScope scope) {
         return action.components().stream()
                 .map(component ->
-                        SyntaxPatterns.hasSimpleName(
-                                        component.getType(), helperMethods.boundsTypeName())
-                                ? helperMethods.role().bounds()
+                        helperMethods.model().isBounds(component)
+                                ? scope.fieldAccessText(helperMethods.role().bounds())
                                 : component.getNameAsString())
                 .toList();
     }
 
     private String copiedRecordSource(String methodName) {
-        var recordSource = Edits.apply(action.text(), action.node(), this::replacementFor);
+        var types = helperMethods.typeNames().insideCopy(helperMethods.role(), action);
+        var recordSource =
+                Edits.apply(
+                        action.text(),
+                        action.node(),
+                        node -> replacementFor(node).or(() -> types.replace(node)));
         return "/// The model action that [#%s] evaluates.\nprivate %s"
                 .formatted(
                         methodName,
@@ -111,16 +177,25 @@ record VerbatimActionGenerator(
             case MarkerAnnotationExpr annotation
                     when annotation.getParentNode().orElseThrow()
                                     instanceof MethodDeclaration method
-                            && OVERRIDDEN_METHOD_NAMES.contains(method.getNameAsString()) ->
+                            && OVERRIDDEN_METHOD_NAMES.stream()
+                                    .flatMap(name -> action.apiMethod(name).stream())
+                                    .anyMatch(it -> Nodes.same(it, method)) ->
                     Optional.of("");
-            case ClassOrInterfaceType type
-                    when ACTION_INTERFACE_NAMES.contains(type.getNameAsString()) ->
+            case ClassOrInterfaceType type when becomesRule(type) ->
                     Optional.of(
                             helperMethods.typeNames().runtime("Rule")
                                     + "<"
                                     + helperMethods.typeNames().state(helperMethods.role())
                                     + ">");
-            default -> helperMethods.typeNames().replace(node);
+            default -> Optional.empty();
         };
+    }
+
+    /// Returns whether the type is the API interface through which alone the action is used.
+    private boolean becomesRule(ClassOrInterfaceType type) {
+        return Nodes.same(type.getParentNode().orElseThrow(), action.node())
+                && SupportTypes.ACTIONS.stream().anyMatch(name -> Symbols.isApi(type, name))
+                && stepMethod.isPresent()
+                && CheckerOnly.isOmitted(action.node());
     }
 }

@@ -1,0 +1,118 @@
+package dev.ironwright.protocols.generator.internal.tokens;
+
+import com.github.javaparser.GeneratedJavaParserConstants;
+import com.github.javaparser.GeneratedJavaParserTokenManager;
+import com.github.javaparser.JavaToken;
+import com.github.javaparser.SimpleCharStream;
+import com.github.javaparser.StringProvider;
+import com.github.javaparser.TokenTypes;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Splits Java text into tokens with JavaParser's lexer, so that the contents of comments and
+/// literals are never mistaken for code. The text may be any sequence of whole tokens.
+public final class Tokens {
+
+    private Tokens() {}
+
+    /// A token, comment or run of whitespace.
+    ///
+    /// @param begin the offset of its first character
+    public record Token(JavaToken.Category category, String text, int begin) {
+
+        public int end() {
+            return begin + text.length();
+        }
+
+        public boolean is(String expectedText) {
+            return text.equals(expectedText);
+        }
+
+        /// Returns whether this is an identifier or a keyword.
+        public boolean isWord() {
+            return category.isIdentifier() || category.isKeyword();
+        }
+
+        private boolean isQuoted() {
+            return text.startsWith("\"") || text.startsWith("'");
+        }
+    }
+
+    /// Returns all tokens, including comments and whitespace.
+    public static List<Token> all(String code) {
+        var lexer =
+                new GeneratedJavaParserTokenManager(new SimpleCharStream(new StringProvider(code)));
+        var tokens = new ArrayList<Token>();
+        while (true) {
+            var token = lexer.getNextToken();
+            // Each token links backward to the comments and whitespace before it.
+            var precedingTokens = new ArrayList<com.github.javaparser.Token>();
+            for (var each = token.specialToken; each != null; each = each.specialToken) {
+                precedingTokens.add(each);
+            }
+            precedingTokens.reversed().forEach(each -> append(each, tokens));
+            if (token.kind == GeneratedJavaParserConstants.EOF) {
+                return tokens;
+            }
+            append(token, tokens);
+        }
+    }
+
+    private static void append(com.github.javaparser.Token token, List<Token> tokens) {
+        // The lexer returns `>>` as two tokens, because it may close two type argument lists.
+        var text = token.kind == GeneratedJavaParserConstants.GT ? ">" : token.image;
+        var begin = tokens.isEmpty() ? 0 : tokens.getLast().end();
+        tokens.add(new Token(TokenTypes.getCategory(token.kind), text, begin));
+    }
+
+    /// Returns the tokens other than comments and whitespace.
+    public static List<Token> significant(String code) {
+        return all(code).stream().filter(it -> !it.category().isWhitespaceOrComment()).toList();
+    }
+
+    /// Returns the identifiers and keywords that do not follow a dot.
+    public static Set<String> unqualifiedNames(String code) {
+        var names = new HashSet<String>();
+        var followsDot = false;
+        for (var token : significant(code)) {
+            if (token.isWord() && !followsDot) {
+                names.add(token.text());
+            }
+            followsDot = token.is(".");
+        }
+        return names;
+    }
+
+    /// Returns text of the same length in which each comment is a run of `#`, and each string
+    /// or character literal is a run of `"`. Searching it finds only code.
+    public static String masked(String code) {
+        var maskedCode = new StringBuilder(code.length());
+        for (var token : all(code)) {
+            if (token.category().isComment() || token.isQuoted()) {
+                maskedCode.repeat(token.isQuoted() ? '"' : '#', token.text().length());
+            } else {
+                maskedCode.append(token.text());
+            }
+        }
+        assert maskedCode.length() == code.length() : code;
+        return maskedCode.toString();
+    }
+
+    /// Replaces each match of the pattern in the [#masked] code.
+    public static String replaceAll(
+            String code, Pattern pattern, Function<MatchResult, String> replacer) {
+        var result = new StringBuilder();
+        int position = 0;
+        for (var match : pattern.matcher(masked(code)).results().toList()) {
+            result.append(code, position, match.start()).append(replacer.apply(match));
+            position = match.end();
+        }
+        return result.append(code, position, code.length()).toString();
+    }
+}

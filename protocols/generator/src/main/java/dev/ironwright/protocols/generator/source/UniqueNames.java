@@ -1,0 +1,87 @@
+package dev.ironwright.protocols.generator.source;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Renames declarations that have the same name and move to the same scope: types, which all
+/// move to one package, and the members of the protocol's supertypes, which move to one class.
+final class UniqueNames {
+
+    /// Type names that the generator's own code uses with another meaning.
+    private static final Set<String> RESERVED_TYPE_NAMES =
+            Set.of(
+                    "List",
+                    "Map",
+                    "Object",
+                    "String",
+                    "Override",
+                    "Local",
+                    "Outcome",
+                    "Saved",
+                    "Wording",
+                    "OperatorView");
+
+    private UniqueNames() {}
+
+    static void assign(ModelSource model) {
+        renameTypes(model);
+        renameSharedMembers(model);
+    }
+
+    /// A role keeps its name, because host identifiers contain it. Of other types, those that
+    /// are least likely to be copied are renamed.
+    private static void renameTypes(ModelSource model) {
+        var usedNames = new HashSet<>(RESERVED_TYPE_NAMES);
+        usedNames.add(model.protocol().name());
+        var clashingTypes = new ArrayList<Symbol>();
+        var types = new ArrayList<>(model.types());
+        types.sort(
+                Comparator.comparing((Declared type) -> !isRole(type, model))
+                        .thenComparing(type -> CheckerOnly.cause(type.symbol()).isPresent())
+                        .thenComparing(type -> type.symbol().isAction()));
+        for (var type : types) {
+            if (!usedNames.add(type.name()) && !isRole(type, model)) {
+                clashingTypes.add(type.symbol());
+            }
+        }
+        for (var type : clashingTypes) {
+            rename(type, type.owner().map(Symbol::name).orElse("Other") + type.name(), usedNames);
+        }
+    }
+
+    private static boolean isRole(Declared type, ModelSource model) {
+        return model.model().actions().stream().anyMatch(action -> action.state() == type.type());
+    }
+
+    private static void renameSharedMembers(ModelSource model) {
+        var members =
+                model.homes().stream()
+                        .flatMap(home -> home.node().getMembers().stream())
+                        .filter(member -> !member.isTypeDeclaration())
+                        .flatMap(member -> Symbols.declaredBy(member).stream())
+                        .filter(member -> model.implementation(member).equals(member))
+                        .filter(member -> CheckerOnly.cause(member).isEmpty())
+                        .toList();
+        var usedNames = members.stream().map(Symbol::name).collect(Collectors.toSet());
+        var ownerByName = new HashMap<String, Symbol>();
+        for (var member : members) {
+            var owner = member.owner().orElseThrow();
+            if (!ownerByName.computeIfAbsent(member.name(), _ -> owner).equals(owner)) {
+                var separator = member.kind().isField() ? "_" : "Of";
+                rename(member, member.name() + separator + owner.name(), usedNames);
+            }
+        }
+    }
+
+    private static void rename(Symbol symbol, String preferredName, Set<String> usedNames) {
+        var name = preferredName;
+        for (int suffix = 2; !usedNames.add(name); suffix++) {
+            name = preferredName + suffix;
+        }
+        symbol.rename(name);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.ironwright.protocols.generator.steps;
+
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.TypeDeclaration;
+
+import dev.ironwright.protocols.generator.source.Declared;
+import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.generator.source.Symbols;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.ElementKind;
+
+/// The generated class that receives a piece of model code, which determines the names in scope.
+///
+/// @param role the role of the host class, or empty for any other class
+/// @param nestedCopy the state record or action that is being copied into the host class
+record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nestedCopy) {
+
+    /// Returns whether the node can still refer to the member by its simple name.
+    boolean isInScope(Symbol member, Node node) {
+        var owner = member.owner().orElseThrow();
+        if (role.isPresent() && owner.equals(role.get().state().symbol())) {
+            return HostMembers.has(role.get(), member) || nestedCopy.equals(Optional.of(owner));
+        }
+        // The constants of a rewritten action become constants of the host.
+        var isActionConstant =
+                member.kind().isField()
+                        && owner.encloses(node)
+                        && actions().anyMatch(owner::equals);
+        return isActionConstant
+                || owner.name().isEmpty()
+                || enclosingTypes(node)
+                        .anyMatch(type -> type.equals(owner) || isInherited(member, type));
+    }
+
+    private static boolean isInherited(Symbol member, Symbol type) {
+        var owner = member.owner().orElseThrow();
+        var isInterfaceMethod = owner.kind().isInterface() && member.kind() == ElementKind.METHOD;
+        return !isInterfaceMethod && type.supertypes().contains(owner);
+    }
+
+    /// Returns whether the symbol's simple name would refer to another declaration.
+    boolean hides(Symbol symbol, Node node) {
+        var name = symbol.generatedName();
+        if (role.isPresent() && !symbol.isType() && role.get().hasMember(symbol)) {
+            return true;
+        }
+        // A subtype of a sealed type becomes nested in it.
+        var membersOfEnclosingTypes =
+                enclosingTypes(node)
+                        .flatMap(type -> Stream.concat(Stream.of(type), type.supertypes().stream()))
+                        .flatMap(Symbol::members);
+        return Stream.concat(hostMembers(), membersOfEnclosingTypes)
+                        .filter(member -> isInSameNamespace(member, symbol))
+                        .anyMatch(it -> !it.equals(symbol) && it.generatedName().equals(name))
+                || symbol.isType()
+                        && role.filter(it -> it.hasFields() && it.stateType().equals(name))
+                                .isPresent();
+    }
+
+    private static boolean isInSameNamespace(Symbol first, Symbol second) {
+        return first.isType() == second.isType()
+                && first.kind().isField() == second.kind().isField();
+    }
+
+    /// Returns the model's declarations that may become members of the host class.
+    private Stream<Symbol> hostMembers() {
+        var stateMembers =
+                role.stream()
+                        .flatMap(it -> HostMembers.of(it).stream())
+                        .flatMap(member -> Symbols.declaredBy(member).stream());
+        var constants = actions().flatMap(Symbol::members).filter(it -> it.kind().isField());
+        return Stream.of(stateMembers, actions(), constants).flatMap(each -> each);
+    }
+
+    private Stream<Symbol> actions() {
+        return role.stream().flatMap(it -> it.actions().stream()).map(Declared::symbol);
+    }
+
+    /// Returns the model types that enclose the node in generated code too.
+    private Stream<Symbol> enclosingTypes(Node node) {
+        return Nodes.ancestors(node, TypeDeclaration.class)
+                .flatMap(type -> Symbols.of(type).stream())
+                .takeWhile(this::isCopiedWithItsMembers);
+    }
+
+    private boolean isCopiedWithItsMembers(Symbol type) {
+        if (model.isHome(type)) {
+            return false;
+        }
+        return role.isEmpty()
+                || type.isLocalType()
+                || type.withOwners()
+                        .anyMatch(each ->
+                                nestedCopy.equals(Optional.of(each))
+                                        || HostMembers.has(role.get(), each));
+    }
+}

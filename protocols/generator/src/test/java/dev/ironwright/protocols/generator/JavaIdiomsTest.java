@@ -1,0 +1,114 @@
+package dev.ironwright.protocols.generator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Generates code for models whose names and tokens are easy to misread. Each resource in
+/// `idioms` holds the files of one model, and each file starts with a comment that names it.
+@Tag("integration")
+class JavaIdiomsTest {
+
+    private static final Pattern FILE =
+            Pattern.compile("(?ms)^// (\\S+\\.java)\\R(.*?)(?=^// \\S+\\.java$|\\z)");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "overloads",
+                "shadowing",
+                "same-named-types",
+                "inheritance",
+                "setup-statements",
+                "setup-methods",
+                "api-enums",
+                "tokens",
+                "generics"
+            })
+    void generatedServerCompilesAndMatchesModel(String idiom) {
+        var model = load(text(idiom));
+        assertConforms(model, Map.of());
+        var project = Generator.generate(model);
+        assertTrue(project.file("cluster.conf").isPresent(), "no server was generated");
+        var tests =
+                project.files().stream()
+                        .filter(file -> file.path().startsWith("src/test/java/"))
+                        .collect(Collectors.toMap(GeneratedFile::path, GeneratedFile::text));
+        var classes = InMemory.compile(project.sources()).classes();
+        assertEquals(List.of(), InMemory.compile(tests, List.of("-proc:none"), classes).errors());
+    }
+
+    @Test
+    void initialStateFollowsTheBranchThatTheBoundsSelect() {
+        var model = load(text("setup-methods"));
+        assertConforms(model, Map.of("eager", "true", "mode", "SLOW"));
+        assertConforms(model, Map.of("mode", "IDLE"));
+    }
+
+    @Test
+    void windowsLineEndingsDoNotChangeGeneratedCode() {
+        assertEquals(
+                Generator.generate(load(text("tokens"))).files(),
+                Generator.generate(load(text("tokens").replace("\n", "\r\n"))).files());
+    }
+
+    @Test
+    void statementThatFillsInitialStateFromSearchBoundsIsRejectedWithItsLine() {
+        var model = text("setup-statements").replace("fill(all, 7)", "fill(all, bounds.stock())");
+        assertRejected(model, "Filled.java:39: the initial state of Shop depends on search bounds");
+    }
+
+    @Test
+    void actionThatUsesCheckerApiIsRejectedWithItsLine() {
+        var model = text("overloads").replace("Host.snapshot()", "count(null)");
+        assertRejected(
+                model,
+                "Overloads.java:42: generated code cannot use count, because the type Packets");
+    }
+
+    private static void assertRejected(String model, String expectedMessage) {
+        var rejection =
+                assertThrows(GenerationException.class, () -> Generator.generate(load(model)));
+        assertTrue(
+                String.valueOf(rejection.getMessage()).contains(expectedMessage),
+                rejection::getMessage);
+    }
+
+    private static void assertConforms(Loaded model, Map<String, String> settings) {
+        var instance = model.model().within(settings, Optional.empty());
+        var cells = ReachableCells.cells(instance, 2_000);
+        var result = Conformance.check(model, Generator.generate(model), cells, instance);
+        var counts = assertInstanceOf(Conformance.Same.class, result, result::toString).counts();
+        assertEquals(instance.hosts().size(), counts.starts());
+        assertTrue(counts.messages() > 0);
+    }
+
+    private static String text(String idiom) {
+        return Models.text("idioms/" + idiom + ".txt");
+    }
+
+    private static Loaded load(String files) {
+        return Loader.compile(
+                FILE.matcher(files)
+                        .results()
+                        .map(it -> new SourceFile(it.group(1), it.group(2)))
+                        .toList());
+    }
+}
