@@ -64,10 +64,12 @@ public interface ClaimQuery {
     /// Adds to the inputs everything that the claim reads in a reachable state or step.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if an abstraction function throws
-    void extendInputs(int[] before, int[] state, List<Packet<?>> packets);
+    default void extendInputs(int[] before, int[] state, List<Packet<?>> packets) {}
 
     /// Returns true between a successful [#narrow] and the removal of its restriction.
-    boolean isNarrowed();
+    default boolean isNarrowed() {
+        return false;
+    }
 
     /// Starts to restrict the inputs to the fields that the claim reads, which makes each
     /// evaluation slower. Returns false if that is not possible, or was tried before.
