@@ -1,5 +1,7 @@
 package dev.ironwright.explorer;
 
+import dev.ironwright.protocols.HostId;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,14 +13,26 @@ import java.util.stream.Stream;
 /// @param forecast the estimated size of the state space, if a limit stopped the search
 /// @param edge where constraints and the clock bound truncated the state space
 /// @param further the additional verdicts of a search that continued after the first violation
+/// @param unknownHosts the ids in states and packets that belong to no host
 public record Remarks(
-        OptionalInt shrunkFrom, Optional<Forecast> forecast, Edge edge, List<Verdict> further) {
+        OptionalInt shrunkFrom,
+        Optional<Forecast> forecast,
+        Edge edge,
+        List<Verdict> further,
+        List<HostId> unknownHosts) {
 
     /// No supplementary results.
     public static final Remarks NONE = new Remarks(OptionalInt.empty(), Optional.empty());
 
     public Remarks {
         further = List.copyOf(further);
+        unknownHosts = List.copyOf(unknownHosts);
+    }
+
+    /// Creates remarks without unknown hosts.
+    public Remarks(
+            OptionalInt shrunkFrom, Optional<Forecast> forecast, Edge edge, List<Verdict> further) {
+        this(shrunkFrom, forecast, edge, further, List.of());
     }
 
     /// Returns true if a keep-going search with this first verdict explored every state.
@@ -29,7 +43,7 @@ public record Remarks(
 
     /// Returns a copy with the given additional verdicts.
     public Remarks withFurther(List<Verdict> additionalVerdicts) {
-        return new Remarks(shrunkFrom, forecast, edge, additionalVerdicts);
+        return new Remarks(shrunkFrom, forecast, edge, additionalVerdicts, unknownHosts);
     }
 
     /// Creates remarks for a search without pruned states or additional verdicts.
@@ -38,6 +52,6 @@ public record Remarks(
     }
 
     Remarks withForecast(Forecast newForecast) {
-        return new Remarks(shrunkFrom, Optional.of(newForecast), edge, further);
+        return new Remarks(shrunkFrom, Optional.of(newForecast), edge, further, unknownHosts);
     }
 }

@@ -55,6 +55,7 @@ public final class StateEquivalence extends Equivalence<Object> {
 
     private final Class<?> protocolClass;
     private final Supplier<BytecodeIndex> bytecodeIndex;
+    private final Supplier<ComparedTypes> comparedTypes;
     private final Map<ObservationQuery, Boolean> observationCache = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> constantFieldsByType = new ConcurrentHashMap<>();
     private volatile boolean hasSplitEqualValues;
@@ -67,6 +68,7 @@ public final class StateEquivalence extends Equivalence<Object> {
     private StateEquivalence(Class<?> protocolClass, Set<String> rootClassNames) {
         this.protocolClass = protocolClass;
         bytecodeIndex = Suppliers.memoize(() -> new BytecodeIndex(protocolClass, rootClassNames));
+        comparedTypes = Suppliers.memoize(() -> new ComparedTypes(protocolClass, rootClassNames));
     }
 
     /// Returns the equivalence for the states and messages of a model.
@@ -262,7 +264,12 @@ public final class StateEquivalence extends Equivalence<Object> {
                 new ObservationQuery(field, hiddenProperty),
                 _ ->
                         new ObservationFlowAnalysis(bytecodeIndex.get(), hiddenProperty, field)
-                                .isObservedByModel());
+                                        .isObservedByModel()
+                                || hiddenProperty == HiddenProperty.IDENTITY
+                                        && field != null
+                                        && comparedTypes
+                                                .get()
+                                                .include(ValueOrder.read(field, null)));
     }
 
     private static @Nullable Collection<?> elementsOrNull(Object value) {

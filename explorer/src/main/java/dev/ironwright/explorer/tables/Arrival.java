@@ -26,6 +26,7 @@ public final class Arrival {
     private int usedSlotCount;
     private int changedSlotCount;
     private int eventId = NO_EVENT;
+    private long stepCount;
     private int @Nullable [] predecessorState;
 
     /// Holds the id that one function has computed for a state.
@@ -78,10 +79,16 @@ public final class Arrival {
         }
         usedSlotCount = slotCount;
         predecessorState = sourceState;
+        stepCount++;
         changedSlotCount = 0;
         eventId = NO_EVENT;
         arePacketsLoaded = false;
         stateMemo.memoizedFunction = null;
+    }
+
+    /// Returns the number of steps that this buffer has held, which lets a thread sample its steps.
+    public long stepCount() {
+        return stepCount;
     }
 
     /// Declares whether all steps until the next call start in the same state.

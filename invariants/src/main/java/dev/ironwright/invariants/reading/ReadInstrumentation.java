@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.ironwright.protocols.internal.ModelConstants;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.lang.classfile.ClassFile;
@@ -29,6 +30,7 @@ import java.util.regex.Pattern;
 /// operation whose result those reads do not determine.
 final class ReadInstrumentation {
     private static final ClassDesc RECORDER_CLASS = ClassDesc.of(ReadRecorder.class.getName());
+    private static final ClassDesc CONSTANTS = ClassDesc.of(ModelConstants.class.getName());
     private static final MethodTypeDesc READ_DESCRIPTOR =
             MethodTypeDesc.of(CD_void, CD_Object, CD_String);
     private static final MethodTypeDesc ALL_READ_DESCRIPTOR = MethodTypeDesc.of(CD_void, CD_Object);
@@ -115,7 +117,11 @@ final class ReadInstrumentation {
 
     private static boolean comparesReferences(CodeElement element) {
         return element instanceof BranchInstruction branch
-                && (branch.opcode() == Opcode.IF_ACMPEQ || branch.opcode() == Opcode.IF_ACMPNE);
+                        && (branch.opcode() == Opcode.IF_ACMPEQ
+                                || branch.opcode() == Opcode.IF_ACMPNE)
+                || element instanceof InvokeInstruction call
+                        && call.owner().asSymbol().equals(CONSTANTS)
+                        && call.name().equalsString("same");
     }
 
     private static boolean isUntrackable(CodeElement element) {

@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableListMultimap.toImmutableListMul
 import com.google.common.collect.ImmutableListMultimap;
 
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
@@ -50,7 +51,23 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (parameter.type() == bounds.getClass()) {
             return List.of(bounds);
         }
+        if (parameter.type() instanceof Class<?> type
+                && isMistakenForSharedVariable(ownerClass, type)
+                && findDomainByName(parameter).isEmpty()) {
+            throw misusedSharedVariables(ownerClass, parameter, type);
+        }
         return find(parameter).orElseThrow(() -> noDomainError(ownerClass, parameter));
+    }
+
+    /// Returns true if the shared variable is an enum of this type, and the action or claim has no
+    /// other access to it. Its parameter would silently range over all constants.
+    private boolean isMistakenForSharedVariable(Class<?> owner, Class<?> type) {
+        if (!type.isEnum() || setup.shared().stream().noneMatch(type::isInstance)) {
+            return false;
+        }
+        return Action.class.isAssignableFrom(owner)
+                ? ActionType.of(owner).shared().isEmpty()
+                : Claim.class.isAssignableFrom(owner);
     }
 
     /// Returns the parameter's values, or empty if it has no domain.
@@ -179,21 +196,28 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     }
 
     /// Returns the error for an action or claim that wrongly declares the shared-variables
-    /// record as a parameter. Actions may never do so. Claims may do so only if some action
+    /// type as a parameter. Actions may never do so. Claims may do so only if some action
     /// uses those variables.
-    private static MistakeException sharedVariablesMisuseError(
-            Class<?> ownerClass, Parameter parameter, String typeName) {
-        var problemFormat =
-                Action.class.isAssignableFrom(ownerClass)
+    private static MistakeException misusedSharedVariables(
+            Class<?> owner, Parameter parameter, Class<?> sharedType) {
+        var type = sharedType.getSimpleName();
+        var domainHint =
+                sharedType.isEnum()
+                        ? " To range over the constants instead, add the method `List<%s> %s()` to the bounds."
+                                .formatted(type, parameter.in().orElse(parameter.name() + "s"))
+                        : "";
+        var problem =
+                Action.class.isAssignableFrom(owner)
                         ? "the action %s declares the shared variables %s as a parameter"
                         : "%s reads the shared variables %s, which no action uses";
 
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,
-                        Mistake.Site.of(ownerClass, parameter.name()),
-                        problemFormat.formatted(ownerClass.getSimpleName(), typeName),
+                        Mistake.Site.of(owner, parameter.name()),
+                        problem.formatted(owner.getSimpleName(), type),
                         "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…, %1$s>. If they are constant, move them into the bounds."
-                                .formatted(typeName))
+                                        .formatted(type)
+                                + domainHint)
                 .asException();
     }
 
@@ -201,7 +225,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (parameter.type() instanceof Class<?> type
                 && type.isRecord()
                 && setup.shared().stream().anyMatch(type::isInstance)) {
-            return sharedVariablesMisuseError(ownerClass, parameter, type.getSimpleName());
+            return misusedSharedVariables(ownerClass, parameter, type);
         }
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,

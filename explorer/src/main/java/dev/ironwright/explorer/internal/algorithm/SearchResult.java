@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.analysis.ReachedActionResults;
 import dev.ironwright.explorer.analysis.ReachedValues;
+import dev.ironwright.explorer.analysis.UnknownHosts;
 import dev.ironwright.explorer.internal.trace.ExecutionEnd;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.SimplestTraceFinder;
@@ -325,7 +326,8 @@ public final class SearchResult {
                 stepsBeforeShrinking,
                 stoppedEarly ? forecast : Optional.empty(),
                 pruningBoundary(verdict),
-                additionalVerdicts());
+                additionalVerdicts(),
+                hasHungStep() ? List.of() : UnknownHosts.in(transitionTables));
     }
 
     /// Returns the verdicts after the first one, for a search that continues past violations.

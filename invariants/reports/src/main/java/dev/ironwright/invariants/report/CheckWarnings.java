@@ -3,14 +3,18 @@ package dev.ironwright.invariants.report;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.HostId;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Warnings about a check: vacuous actions and claims, repeated settings and hidden packets.
 public final class CheckWarnings {
+
+    private static final int MAX_LISTED_HOSTS = 8;
 
     private CheckWarnings() {}
 
@@ -27,7 +31,8 @@ public final class CheckWarnings {
         PREMISE_NEVER_TRUE,
         NOT_REACHED,
         EQUAL_PACKETS,
-        REPEATED_SETTING
+        REPEATED_SETTING,
+        UNKNOWN_HOST
     }
 
     /// Returns all warnings about a check.
@@ -37,12 +42,23 @@ public final class CheckWarnings {
         return warnings;
     }
 
-    /// Returns the warnings about repeated settings, and about claims that saw equal packets
-    /// as one. They are reported for every verdict, because they may explain a violation.
+    /// Returns the warnings about repeated settings, unknown hosts, and claims that saw equal
+    /// packets as one. They are reported for every verdict, because they may explain a violation.
     private static List<Warning> setupAndPacketWarnings(Report report) {
         var warnings = new ArrayList<Warning>();
         for (var text : report.instance().repeatedSettings()) {
             warnings.add(new Warning(Kind.REPEATED_SETTING, "setup", text));
+        }
+        var unknownHosts = report.remarks().unknownHosts();
+        if (!unknownHosts.isEmpty()) {
+            var text =
+                    ("a state or packet contains the id of a host that does not exist: %s. The"
+                                    + " hosts are %s. Correct the role or index, or use Optional"
+                                    + " for an absent host")
+                            .formatted(
+                                    abbreviate(unknownHosts),
+                                    abbreviate(report.instance().hosts()));
+            warnings.add(new Warning(Kind.UNKNOWN_HOST, unknownHosts.getFirst().toString(), text));
         }
         for (var claimCoverage : report.coverage().claims()) {
             if (claimCoverage.hiddenCopies()) {
@@ -54,6 +70,14 @@ public final class CheckWarnings {
             }
         }
         return warnings;
+    }
+
+    private static String abbreviate(List<HostId> hosts) {
+        var suffix = hosts.size() > MAX_LISTED_HOSTS ? ", …" : "";
+        return hosts.stream()
+                .limit(MAX_LISTED_HOSTS)
+                .map(HostId::toString)
+                .collect(Collectors.joining(", ", "", suffix));
     }
 
     /// Returns the warnings about vacuous actions, claims and goals. Returns none if a

@@ -46,6 +46,7 @@ public final class CachedClaimChecker {
     private final Map<ObservedPart, DependentGroups> dependentsByPart = new LinkedHashMap<>();
     private final CacheContext cacheContext;
     private final CachedClaimAudit audit;
+    private final FieldCacheSampler sampler = new FieldCacheSampler();
     private volatile GroupIndex groupIndex =
             new GroupIndex(
                     -1, new ClaimGroup[0], new DependentGroups[0][], new HostClaimGroups[0], null);
@@ -220,7 +221,9 @@ public final class CachedClaimChecker {
     /// reads. Requires that this table has itself checked `stateBefore`, and found that the claim
     /// holds.
     public boolean holdsIfCheckedBefore(Arrival successor, int[] stateBefore) {
-        boolean claimHolds = checkChangedFields(successor, stateBefore);
+        boolean claimHolds =
+                checkChangedFields(successor, stateBefore)
+                        && sampler.confirmsStep(successor, stateBefore, groupIndex.allGroups);
         assert audit.confirmsIfCheckedBefore(claimHolds, stateBefore, successor.state())
                 : CacheAudit.MISMATCH_MESSAGE;
         return claimHolds;

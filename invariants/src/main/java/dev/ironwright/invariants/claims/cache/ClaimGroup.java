@@ -116,6 +116,23 @@ final class ClaimGroup {
         return cachePolicy.cache().keyFunctions();
     }
 
+    /// Returns true if results are cached by the fields that the instrumented claims have read.
+    boolean isKeyedByReads() {
+        return cachePolicy.cache().isKeyedByFieldsRead();
+    }
+
+    /// Evaluates all tuples with the original claims, in a state where the reads of the
+    /// instrumented claims imply that they hold. If one fails, entire values become the keys again.
+    ///
+    /// @return true if the original claims hold
+    boolean holdsInOriginalClaims(int[] before, int[] state) {
+        synchronized (transitionTables) {
+            boolean holds = groupBindings.holdsWithoutCounting(before, state);
+            cachePolicy.reviewAfterSample(holds);
+            return holds;
+        }
+    }
+
     /// Returns true if the change to this slot may affect the claims. The result depends only
     /// on the slot's old and new values.
     boolean isAffectedBy(int slot, int[] stateBefore, int[] stateVector) {

@@ -29,6 +29,7 @@ final class ClaimGroupEvaluator {
     private final @Nullable ObservedPart witnessCandidatePart;
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> partIndicesByClaim =
             new LinkedHashMap<>();
+    private final Map<ClaimEvaluator, ClaimEvaluator> uncountedEvaluators = new LinkedHashMap<>();
     private @Nullable ClaimGroupReadTracker activeTracker;
     private boolean isReplayingEvaluation;
 
@@ -111,6 +112,29 @@ final class ClaimGroupEvaluator {
                         partIndexByComponent,
                         valuesByComponent(partIndexByComponent, valuesByPart),
                         witnessCandidates)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /// Returns true if all tuples hold, without tracking reads or counting the evaluations.
+    boolean holdsWithoutCounting(int[] before, int[] state) {
+        assert Thread.holdsLock(transitionTables);
+        var values = valuesByPart(before, state);
+        var witnesses = witnessCandidates(before, state);
+        for (var each : partIndicesByClaim.entrySet()) {
+            var evaluator =
+                    uncountedEvaluators.computeIfAbsent(
+                            each.getKey(),
+                            it ->
+                                    new ClaimEvaluator(
+                                            transitionTables, it.claimType(), it.domains()));
+            for (var assignment : each.getValue()) {
+                if (evaluator
+                        .firstFailure(valuesByComponent(assignment, values), witnesses)
+                        .isPresent()) {
                     return false;
                 }
             }
@@ -206,8 +230,8 @@ final class ClaimGroupEvaluator {
     }
 
     private static boolean failsForOrderedPair(
-            ClaimEvaluator evaluator, List<?> firstValues, List<?> secondValues) {
-        return evaluator.firstFailure(List.of(firstValues, secondValues), List.of()).isPresent();
+            ClaimEvaluator evaluator, List<?> leftRange, List<?> rightRange) {
+        return evaluator.firstFailure(List.of(leftRange, rightRange), List.of()).isPresent();
     }
 
     private List<List<?>> valuesByPart(int[] stateBefore, int[] state) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /// Creates the queries with which symbolic search evaluates one claim: one for each
@@ -176,28 +177,41 @@ public final class ClaimQueries {
 
         @Override
         public boolean fails(int[] stateBefore, int[] stateVector, List<Packet<?>> packets) {
-            if (isNarrowed() && !trackReads(stateBefore, stateVector, packets, false)) {
+            var copyFails = new AtomicBoolean();
+            if (isNarrowed() && !trackReads(stateBefore, stateVector, packets, false, copyFails)) {
                 return false;
             }
             if (refinementTable != null) {
                 return !refinementTable.allowsStep(stateBefore, stateVector);
             }
-            return evaluator
-                    .firstFailure(
-                            componentValues(stateBefore, stateVector, packets),
-                            witnesses(stateBefore, stateVector))
-                    .isPresent();
+            boolean fails =
+                    evaluator
+                            .firstFailure(
+                                    componentValues(stateBefore, stateVector, packets),
+                                    witnesses(stateBefore, stateVector))
+                            .isPresent();
+            if (fails != copyFails.get() && claimInputs.isNarrowed()) {
+                claimInputs.track(true, tracker -> tracker.abandonTrackingUnless(false));
+                return false; // The search starts over with entire values.
+            }
+            return fails;
         }
 
         @Override
         public void extendInputs(int[] before, int[] state, List<Packet<?>> packets) {
-            var _ = trackReads(before, state, packets, true);
+            var _ = trackReads(before, state, packets, true, new AtomicBoolean());
         }
 
         /// Records the reads of an evaluation. Returns false if the inputs are outdated, so that
         /// the arguments may combine values that never occur together.
+        ///
+        /// @param copyFails receives the result of the instrumented claim
         private boolean trackReads(
-                int[] before, int[] state, List<Packet<?>> packets, boolean isReachable) {
+                int[] before,
+                int[] state,
+                List<Packet<?>> packets,
+                boolean isReachable,
+                AtomicBoolean copyFails) {
             for (var each : inputsByAbstraction.entrySet()) {
                 for (var vector :
                         refinementTable == null ? List.of(state) : List.of(state, before)) {
@@ -215,11 +229,12 @@ public final class ClaimQueries {
                 claimInputs.track(
                         isReachable,
                         tracker ->
-                                tracker.instrumentedClaimFails(
-                                        evaluator,
-                                        templateIndices,
-                                        componentValues(before, state, packets),
-                                        witnesses(before, state)));
+                                copyFails.set(
+                                        tracker.instrumentedClaimFails(
+                                                evaluator,
+                                                templateIndices,
+                                                componentValues(before, state, packets),
+                                                witnesses(before, state))));
             }
             return version() == reportedVersion;
         }

@@ -194,6 +194,15 @@ final class GroupCachePolicy {
         }
     }
 
+    /// Reviews read tracking after an evaluation of tuples that are cached as holding.
+    void reviewAfterSample(boolean holds) {
+        assert Thread.holdsLock(transitionTables);
+        if (activeTracker != null) {
+            activeTracker.abandonTrackingUnless(holds);
+            reviewReadTracking(activeTracker);
+        }
+    }
+
     private boolean hasFewValuePairs() {
         return pairSlots.length == 2
                 && (long) transitionTables.values(pairSlots[0]).size()

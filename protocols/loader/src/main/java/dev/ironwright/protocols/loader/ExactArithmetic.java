@@ -5,6 +5,7 @@ import static java.lang.constant.ConstantDescs.CD_long;
 
 import dev.ironwright.protocols.loader.internal.instrument.ExactCallRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.StableCollectionRewriter;
+import dev.ironwright.protocols.loader.internal.instrument.ValueSemantics;
 import dev.ironwright.protocols.loader.internal.instrument.WrapAroundAnalysis;
 import dev.ironwright.protocols.model.Exact;
 
@@ -68,7 +69,7 @@ public final class ExactArithmetic {
 
     private ExactArithmetic() {}
 
-    /// Returns the class with exact arithmetic and with [StableCollectionRewriter].
+    /// Returns the class with exact arithmetic, [StableCollectionRewriter] and [ValueSemantics].
     ///
     /// @param classLoader provides the class files of the types that the code uses; stack maps need
     ///     their common superclasses
@@ -80,7 +81,10 @@ public final class ExactArithmetic {
                         .cached();
         var classFileContext =
                 ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchyResolver));
-        var stabilizedBytes = StableCollectionRewriter.rewrite(classFile, classFileContext);
+        var stabilizedBytes =
+                StableCollectionRewriter.rewrite(
+                        ValueSemantics.in(classFile, classFileContext, classLoader),
+                        classFileContext);
         var classModel = classFileContext.parse(stabilizedBytes);
         return classModel.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
                 ? classFileContext.transformClass(classModel, overflowCheckTransform())

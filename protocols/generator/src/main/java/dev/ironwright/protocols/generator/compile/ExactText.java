@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Rewrites Java files so that arithmetic that overflows throws an `ArithmeticException`, as it
-/// does in a model, and so that hash collections iterate in the same order as in a model.
+/// does in a model, and so that iteration order, `==` and hash codes are the same as in a model.
 public final class ExactText {
 
     /// Matches `Math` where it does not qualify a member, which suggests a model type of that
@@ -87,6 +87,8 @@ public final class ExactText {
                                 trees, unit, sources.getOrDefault(path, ""), qualifierNames);
                 if (checkOverflow) {
                     writer.scan(new TreePath(unit), null);
+                    new ValueSemanticsWriter(trees, writer, qualifierNames.runtimeNameMapper())
+                            .scan(new TreePath(unit), null);
                 }
                 new StableCollectionWriter(trees, writer, qualifierNames.runtimeNameMapper())
                         .scan(new TreePath(unit), null);

@@ -29,27 +29,20 @@ final class RuntimeFiles {
 
     /// The classes that the checker runs too, each with the resource folder of its source.
     private static final Map<String, String> FOLDER_BY_SHARED_CLASS =
-            ImmutableMap.of(
-                    "Exact",
-                    API_SOURCE_FOLDER + "model/",
-                    "KeyValueRequest",
-                    API_SOURCE_FOLDER,
-                    "SessionTable",
-                    API_SOURCE_FOLDER,
-                    "Network",
-                    API_SOURCE_FOLDER,
-                    "ValueOrder",
-                    COLLECTIONS_SOURCE_FOLDER,
-                    "SortingIterator",
-                    COLLECTIONS_SOURCE_FOLDER,
-                    "StableSet",
-                    COLLECTIONS_SOURCE_FOLDER,
-                    "StableMap",
-                    COLLECTIONS_SOURCE_FOLDER,
-                    "StableHashSet",
-                    COLLECTIONS_SOURCE_FOLDER,
-                    "StableHashMap",
-                    COLLECTIONS_SOURCE_FOLDER);
+            ImmutableMap.<String, String>builder()
+                    .put("Exact", API_SOURCE_FOLDER + "model/")
+                    .put("KeyValueRequest", API_SOURCE_FOLDER)
+                    .put("SessionTable", API_SOURCE_FOLDER)
+                    .put("Network", API_SOURCE_FOLDER)
+                    .put("ValueOrder", COLLECTIONS_SOURCE_FOLDER)
+                    .put("SortingIterator", COLLECTIONS_SOURCE_FOLDER)
+                    .put("StableSet", COLLECTIONS_SOURCE_FOLDER)
+                    .put("StableMap", COLLECTIONS_SOURCE_FOLDER)
+                    .put("StableHashSet", COLLECTIONS_SOURCE_FOLDER)
+                    .put("StableHashMap", COLLECTIONS_SOURCE_FOLDER)
+                    .put("ValueEquality", COLLECTIONS_SOURCE_FOLDER)
+                    .put("ValueHash", COLLECTIONS_SOURCE_FOLDER)
+                    .buildOrThrow();
 
     private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 

@@ -44,7 +44,9 @@ public final class SupportTypes {
                     "StableSet",
                     "StableMap",
                     "StableHashSet",
-                    "StableHashMap");
+                    "StableHashMap",
+                    "ValueEquality",
+                    "ValueHash");
 
     /// The interfaces of actions, for models that use an action as a value or a supertype.
     public static final List<String> ACTIONS = List.of("HostAction", "Receive", "ReadInbox");

@@ -72,7 +72,7 @@ public final class ExactCallRewriter {
         return remapBootstrapArguments(call, call.typeSymbol(), argumentMapper);
     }
 
-    private static Optional<Consumer<CodeBuilder>> remapBootstrapArguments(
+    static Optional<Consumer<CodeBuilder>> remapBootstrapArguments(
             InvokeDynamicInstruction call,
             MethodTypeDesc methodType,
             UnaryOperator<ConstantDesc> argumentMapper) {
@@ -107,7 +107,7 @@ public final class ExactCallRewriter {
         return argument;
     }
 
-    private static boolean isMethodHandleCall(DirectMethodHandleDesc method) {
+    static boolean isMethodHandleCall(DirectMethodHandleDesc method) {
         return switch (method.kind()) {
             case STATIC, INTERFACE_STATIC, VIRTUAL, INTERFACE_VIRTUAL -> true;
             default -> false;

@@ -22,11 +22,15 @@ enum Impurity {
             "java\\.util\\.concurrent\\.ThreadLocalRandom\\..*",
             "java\\.util\\.UUID\\.randomUUID",
             "java\\.util\\.Collections\\.shuffle",
+            "com\\.google\\.common\\.hash\\.Hashing\\.goodFastHash",
             "java\\.security\\.SecureRandom\\..*"),
     IDENTITY(
             "an object's identity",
             "java\\.lang\\.System\\.identityHashCode",
-            "java\\.util\\.Objects\\.toIdentityString"),
+            "java\\.util\\.Objects\\.toIdentityString",
+            "java\\.util\\.IdentityHashMap\\.new",
+            "com\\.google\\.common\\.collect\\.(Sets|Maps)\\.newIdentityHash(Set|Map)",
+            "com\\.google\\.common\\.collect\\.Ordering\\.arbitrary"),
     INPUT_OUTPUT(
             "input and output",
             "java\\.lang\\.System\\.(in|out|err|console)",

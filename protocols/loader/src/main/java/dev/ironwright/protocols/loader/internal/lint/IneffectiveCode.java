@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
+import com.google.common.collect.Streams;
+
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
@@ -12,10 +14,13 @@ import java.util.stream.Stream;
 /// @param canHideViolation true if it can hide a violation, so that the model must be rejected
 record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean canHideViolation) {
 
-    static List<IneffectiveCode> in(ModelClasses classes, ReachableCode code) {
-        return Stream.concat(
+    /// @param isWellFormed whether the classes form a model, which some of the checks need
+    static List<IneffectiveCode> in(
+            ModelClasses classes, ReachableCode code, boolean isWellFormed) {
+        return Streams.concat(
                         new DiscardedResults(code).findDiscardedResults(),
-                        new LocalDeclarationCheck(code).findLocalDeclarations(classes.allClasses()))
+                        new LocalDeclarationCheck(code).findLocalDeclarations(classes.allClasses()),
+                        isWellFormed ? RoleLiterals.find(classes, code) : Stream.empty())
                 .distinct()
                 .toList();
     }

@@ -31,14 +31,16 @@ public record ModelErrorScan(List<Mistake> errors, List<Diagnostic> warnings) {
         UnnestedRecords.of(classes)
                 .exclusions()
                 .forEach(excludedRecord -> warnings.add(excludedRecord.toWarning(sources)));
-        if (errors.isEmpty()) {
+        boolean isWellFormed = errors.isEmpty();
+        if (isWellFormed) {
             warnings.addAll(UnreceivedMessageCheck.findWarnings(classes, sources));
         }
         var reachableCode = new ReachableCode(classes);
         var bytecodeScan = new BytecodeScan(classes, reachableCode, sources, staticFieldCheck);
         errors.addAll(bytecodeScan.errors());
         warnings.addAll(bytecodeScan.warnings());
-        for (var ineffectiveCode : IneffectiveCode.in(classes, reachableCode)) {
+        warnings.addAll(ReferenceComparisons.warnings(classes, reachableCode, sources));
+        for (var ineffectiveCode : IneffectiveCode.in(classes, reachableCode, isWellFormed)) {
             if (ineffectiveCode.canHideViolation()) {
                 errors.add(ineffectiveCode.toError());
             } else {
