@@ -7,7 +7,6 @@ import org.sat4j.minisat.SolverFactory;
 import org.sat4j.minisat.core.ICDCL;
 import org.sat4j.minisat.orders.PositiveLiteralSelectionStrategy;
 import org.sat4j.specs.ContradictionException;
-import org.sat4j.specs.IConstr;
 import org.sat4j.specs.ISolverService;
 import org.sat4j.specs.SearchListenerAdapter;
 
@@ -31,12 +30,15 @@ final class SatProblem {
         // Choosing a value settles a variable of the model, whereas excluding one settles little.
         solver.getOrder().setPhaseSelectionStrategy(new PositiveLiteralSelectionStrategy());
 
+        // With the default limit, which is a time, each call would start a timer thread.
+        solver.setTimeoutOnConflicts(Integer.MAX_VALUE);
         solver.setSearchListener(
                 new SearchListenerAdapter<ISolverService>() {
                     private static final long serialVersionUID = 1;
 
+                    // Expiring in `conflictFound` would remove a counter that Sat4j then uses.
                     @Override
-                    public void conflictFound(IConstr conflict, int decisionLevel, int trailSize) {
+                    public void backjump(int decisionLevel) {
                         if (--conflictsLeft < 0 || HangGuard.isBudgetExhausted()) {
                             solver.expireTimeout();
                         }
@@ -131,6 +133,9 @@ final class SatProblem {
         } catch (org.sat4j.specs.TimeoutException _) {
             HangGuard.checkDeadline();
             return Optional.empty();
+        } finally {
+            // Discards this call's conflict counter, which Sat4j would otherwise keep updating.
+            solver.expireTimeout();
         }
     }
 

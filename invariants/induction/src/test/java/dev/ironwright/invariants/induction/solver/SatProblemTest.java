@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,6 +25,16 @@ class SatProblemTest {
 
     /// Variable 1 is the constant of [SatProblem], and variable 2 switches the clauses on.
     private static final int SWITCH = 2;
+
+    /// Counts the threads that the current thread creates.
+    private static final ThreadLocal<AtomicInteger> CREATED_THREAD_COUNTER =
+            new InheritableThreadLocal<>() {
+                @Override
+                protected AtomicInteger childValue(AtomicInteger counter) {
+                    counter.incrementAndGet();
+                    return counter;
+                }
+            };
 
     private static int[] literals(SplittableRandom random) {
         return random.ints(SWITCH + 1, SWITCH + 1 + VARIABLES)
@@ -67,5 +78,18 @@ class SatProblemTest {
         }
         assertEquals(3, answers.elementSet().size(), answers::toString);
         assertTrue(answers.count(Optional.empty()) >= 100, answers::toString);
+    }
+
+    @Test
+    void solvingStartsNoThread() {
+        var createdThreadCount = new AtomicInteger();
+        CREATED_THREAD_COUNTER.set(createdThreadCount);
+        try {
+            var satisfiableProblem = problem(List.of(new int[] {3, 4, 5}));
+            assertEquals(Optional.of(true), satisfiableProblem.solve(new int[] {SWITCH}, 100));
+        } finally {
+            CREATED_THREAD_COUNTER.remove();
+        }
+        assertEquals(0, createdThreadCount.get());
     }
 }
