@@ -22,7 +22,9 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
-/// A file that is replaced atomically and ends with a CRC-32C of its name and content.
+/// A file that ends with a CRC-32C of its name and content, and is never visible half-written.
+/// Where a file system cannot replace files atomically, the file is missing for a moment while
+/// its content changes.
 ///
 /// @param relativePath the file's path relative to the folder
 record ChecksummedFile(Path folder, String relativePath) {

@@ -26,7 +26,7 @@ import java.util.function.LongConsumer;
 /// - `N.left`: the fingerprints of states pruned by constraints;
 /// - `N.states`: the states themselves, deleted once the next level is finished.
 ///
-/// Files are checksummed and replaced atomically, so tasks can be retried.
+/// Files are checksummed and renamed into place, so tasks can be retried.
 ///
 /// @param folder the parent folder of all levels
 public record LevelFiles(Path folder) {

@@ -2,13 +2,16 @@ package dev.ironwright.cluster.hadoop;
 
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.CreateFlag;
+import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileContext;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Options;
+import org.apache.hadoop.fs.StreamCapabilities;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.jspecify.annotations.Nullable;
 
 import java.io.FileNotFoundException;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +25,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -40,8 +44,9 @@ import java.util.Set;
 
 /// Implements the file operations of a cluster checkpoint with Hadoop's `FileSystem` API.
 ///
-/// Files are read and written as streams and are durable once closed. Channels, locks and links
-/// are not supported.
+/// Files are read and written as streams. Closing a stream syncs the file if the file system
+/// supports that; object stores instead persist a file when it is closed. Channels, locks and
+/// links are not supported.
 public final class HadoopProvider extends FileSystemProvider {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -95,21 +100,54 @@ public final class HadoopProvider extends FileSystemProvider {
         var hadoopFileSystem = fileSystemOf(path);
         var hadoopPath = toHadoopPath(path);
         try {
-            return hadoopFileSystem.create(
-                    hadoopPath,
-                    FsPermission.getFileDefault().applyUMask(FsPermission.getUMask(configuration)),
-                    createFlags,
-                    BUFFER_BYTES,
-                    hadoopFileSystem.getDefaultReplication(hadoopPath),
-                    hadoopFileSystem.getDefaultBlockSize(hadoopPath),
-                    null);
+            return new SyncingStream(
+                    hadoopFileSystem.create(
+                            hadoopPath,
+                            FsPermission.getFileDefault()
+                                    .applyUMask(FsPermission.getUMask(configuration)),
+                            createFlags,
+                            BUFFER_BYTES,
+                            hadoopFileSystem.getDefaultReplication(hadoopPath),
+                            hadoopFileSystem.getDefaultBlockSize(hadoopPath),
+                            null));
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException _) {
             throw new FileAlreadyExistsException(path.toString());
         }
     }
 
+    /// Syncs a file before closing it, because most file systems ignore `SYNC_BLOCK`.
+    private static final class SyncingStream extends FilterOutputStream {
+
+        private final FSDataOutputStream file;
+        private boolean isClosed;
+
+        SyncingStream(FSDataOutputStream file) {
+            super(file);
+            this.file = file;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            file.write(bytes, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            try (file) {
+                if (file.hasCapability(StreamCapabilities.HSYNC)) {
+                    file.hsync();
+                }
+            }
+        }
+    }
+
     /// Renames a file, always replacing the target. HDFS does so atomically. On other file
-    /// systems, the target may be missing for a moment.
+    /// systems, a target with different content may be missing for a moment. One with the same
+    /// content is kept, so that a repeated task cannot remove a file of a completed level.
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
         var hadoopFileSystem = fileSystemOf(source);
@@ -126,6 +164,9 @@ public final class HadoopProvider extends FileSystemProvider {
         if ("hdfs".equals(hadoopFileSystem.getUri().getScheme())) {
             FileContext.getFileContext(hadoopFileSystem.getUri(), configuration)
                     .rename(sourceHadoopPath, targetHadoopPath, Options.Rename.OVERWRITE);
+        } else if (hadoopFileSystem.exists(targetHadoopPath)
+                && Files.mismatch(source, target) < 0) {
+            delete(source);
         } else if (!hadoopFileSystem.exists(sourceHadoopPath)
                 || !hadoopFileSystem.delete(targetHadoopPath, false)
                 || !hadoopFileSystem.rename(sourceHadoopPath, targetHadoopPath)) {
