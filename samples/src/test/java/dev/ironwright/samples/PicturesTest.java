@@ -88,6 +88,7 @@ class PicturesTest {
         var mermaid = export(history, "x.mmd");
         assertTrue(mermaid.contains("Read → - :crit, "), mermaid);
         var plantUml = export(history, "x.puml");
+        assertTrue(plantUml.startsWith("@startuml\nscale max 4000 width\n"));
         assertTrue(plantUml.contains("is \"Read → <U+002D>\" #pink\n"), plantUml);
         var svg = export(history, "x.svg");
         assertTrue(svg.contains(">Read → -</text>"), svg);

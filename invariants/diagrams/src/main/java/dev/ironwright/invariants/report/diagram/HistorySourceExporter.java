@@ -42,7 +42,6 @@ final class HistorySourceExporter {
     /// A timing diagram.
     static String toPlantUml(HistoryDiagram history) {
         var lines = new ArrayList<String>();
-        lines.add("@startuml");
         for (int clientIndex = 0; clientIndex < history.clientCount(); clientIndex++) {
             lines.add("concise \"client %d\" as c%d".formatted(clientIndex, clientIndex));
         }
@@ -61,7 +60,7 @@ final class HistorySourceExporter {
             }
         }
         lines.add("@enduml");
-        return String.join("\n", lines) + "\n";
+        return SequenceSourceExporter.PLANT_UML_HEADER + String.join("\n", lines) + "\n";
     }
 
     private static List<Operation> operationsOf(int clientIndex, HistoryDiagram history) {

@@ -25,6 +25,9 @@ final class SequenceSourceExporter {
     /// PlantUML crops images at 4,096 pixels by default, and a line takes up to 40.
     private static final int MAX_PLANT_UML_LINES = 90;
 
+    /// Starts a PlantUML diagram that is scaled down, instead of cropped, if it is too wide.
+    static final String PLANT_UML_HEADER = "@startuml\nscale max 4000 width\n";
+
     /// The punctuation that has no special meaning in either language, except at the start of a
     /// line.
     private static final String SAFE_PUNCTUATION = " (),.?=";
@@ -103,7 +106,7 @@ final class SequenceSourceExporter {
 
     static String toPlantUml(VisibleSequence visibleSequence) {
         var exporter = new SequenceSourceExporter(visibleSequence, PLANT_UML);
-        var source = new StringBuilder("@startuml\n").append(exporter.formatLanes());
+        var source = new StringBuilder(PLANT_UML_HEADER).append(exporter.formatLanes());
         long pageLineCount = 0;
         for (var rowSource : exporter.formatRows()) {
             long rowLineCount = rowSource.lines().count();

@@ -13,22 +13,26 @@ final class StateMachineSource {
 
     private final StateMachine machine;
     private final UnaryOperator<String> escaper;
+    private final String lineBreak;
     private final StringBuilder source = new StringBuilder();
 
-    private StateMachineSource(StateMachine machine, UnaryOperator<String> escaper) {
+    private StateMachineSource(
+            StateMachine machine, UnaryOperator<String> escaper, String lineBreak) {
         this.machine = machine;
         this.escaper = escaper;
+        this.lineBreak = lineBreak;
     }
 
     static String toMermaid(StateMachine machine) {
         return "stateDiagram-v2\n"
-                + new StateMachineSource(machine, SequenceSourceExporter::escapeMermaid)
+                + new StateMachineSource(machine, SequenceSourceExporter::escapeMermaid, "<br>")
                         .formatStatements();
     }
 
+    /// A state diagram has no pages, so it is scaled to PlantUML's limit in both dimensions.
     static String toPlantUml(StateMachine machine) {
-        return "@startuml\nhide empty description\n"
-                + new StateMachineSource(machine, SequenceSourceExporter::escapePlantUml)
+        return "@startuml\nscale max 4000*4000\nhide empty description\n"
+                + new StateMachineSource(machine, SequenceSourceExporter::escapePlantUml, "\\n")
                         .formatStatements()
                 + "@enduml\n";
     }
@@ -66,7 +70,7 @@ final class StateMachineSource {
                             .formatted(
                                     sourceNodeIndex,
                                     targetNodeIndex,
-                                    escapeAndJoin(labelTexts, "\\n")));
+                                    escapeAndJoin(labelTexts, lineBreak)));
         }
     }
 

@@ -90,6 +90,7 @@ class SequenceExportTest {
             assertTrue(file.length() < 50_000 && file.startsWith("sequenceDiagram\nparticipant"));
         }
         var plantUml = SequenceSourceExporter.toPlantUml(content);
+        assertTrue(plantUml.startsWith("@startuml\nscale max 4000 width\n"));
         assertEquals(upTo(3000), hits(plantUml));
         assertTrue(plantUml.lines().filter("newpage"::equals).count() > 60);
     }

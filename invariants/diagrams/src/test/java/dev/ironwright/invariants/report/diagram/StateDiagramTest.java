@@ -2,6 +2,7 @@ package dev.ironwright.invariants.report.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.machine.StateMachine;
@@ -10,6 +11,7 @@ import dev.ironwright.invariants.report.machine.StateMachine.Node;
 import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -81,5 +83,20 @@ class StateDiagramTest {
                 .mapToObj(i ->
                         new TransitionLabel("Action" + i, i % 2 == 0 ? "" : "SomeMessage", false))
                 .toList();
+    }
+
+    @Test
+    void eachLanguageSeparatesTransitionLabelsWithItsOwnLineBreak() {
+        var machine = machine(9, 20);
+        var mermaid = StateMachineSource.toMermaid(machine);
+        assertTrue(mermaid.contains("<br>Action") && !mermaid.contains("\\n"), mermaid);
+        var plantUml = StateMachineSource.toPlantUml(machine);
+        assertTrue(plantUml.contains("\\nAction") && !plantUml.contains("<br>"), plantUml);
+    }
+
+    @Test
+    void plantUmlIsScaledToFitTheImageSizeLimit() {
+        var plantUml = StateMachineSource.toPlantUml(machine(3, 5));
+        assertTrue(plantUml.startsWith("@startuml\nscale max 4000*4000\n"), plantUml);
     }
 }
