@@ -83,13 +83,13 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
                 case UNDECIDED -> notifications.add(notificationFor(finding));
             }
         }
-        boolean isExecutionSuccessful =
-                findings.stream().noneMatch(it -> it.outcome() == CiFinding.Outcome.ERROR);
+        // Limits and model errors are results of a completed run. For an unsuccessful run, GitHub
+        // may reject the whole upload, including the violations of other models.
         var run =
                 new Run(
                         new Tool(new Driver("Ironwright", toolVersion, rules)),
                         new AutomationDetails(checkSubject.automationId()),
-                        List.of(new Invocation(isExecutionSuccessful, notifications)),
+                        List.of(new Invocation(true, notifications)),
                         results);
         return new SarifJson(
                 "https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", List.of(run));
