@@ -36,7 +36,12 @@ rem The JVM rejects two collectors, so the user's choice wins. The search enforc
 set search="@%settings%\collector.options"
 for %%o in (%JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %IRONWRIGHT_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "search="
 set options=%search% -XX:MaxRAMPercentage=75
-if exist "%app%\ironwright.aot" set options=%options% "-XX:AOTCache=%app%\ironwright.aot" -XX:AOTMode=auto
+set "cache=%app%\ironwright.aot"
+set "untrained="
+if defined installed call :findcache
+rem The JVM rejects a start-up cache together with other class data sharing options.
+for %%o in (%JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %IRONWRIGHT_JAVA_OPTS%) do for %%s in (-Xshare:off -Xshare:on -Xshare:auto -XX:SharedArchiveFile -XX:AOTCache -XX:AOTCacheOutput -XX:AOTMode) do if "%%~o"=="%%s" set "cache="
+if exist "%cache%" set options=%options% "-XX:AOTCache=%cache%" -XX:AOTMode=auto
 if "%~1"=="" goto window
 if not "%~1"=="window" goto start
 
@@ -50,7 +55,25 @@ chcp 65001 >nul 2>&1
 "%java%" "@%settings%\java.options" %options% %installed% %IRONWRIGHT_JAVA_OPTS% -jar "%app%\ironwright.jar" %*
 set "code=%ERRORLEVEL%"
 chcp %page% >nul 2>&1
+if defined untrained call :train
 exit /b %code%
+
+rem A package's start-up cache is kept per user, in a folder that mirrors the installation's path.
+:findcache
+if "%IRONWRIGHT_START_CACHE%"=="off" exit /b
+if not defined LOCALAPPDATA exit /b
+if not exist "%app%\build-id" exit /b
+set /p buildid=<"%app%\build-id"
+for %%j in ("%java%") do set "javasize=%%~zj"
+set "cache=%LOCALAPPDATA%\ironwright\start\%root::=%%buildid%-%javasize%\ironwright.aot"
+for %%c in ("%cache%") do if not exist "%%~dpc" set "untrained=%%~dpc"
+exit /b
+
+rem Only one process can create the folder. It starts the training, which inherits no handles.
+:train
+mkdir "%untrained%" >nul 2>&1 || exit /b
+start "" /b powershell -NoProfile -NonInteractive -ExecutionPolicy Bypass -File "%settings%\train-cache.ps1" <nul >nul 2>&1
+exit /b
 
 :fits
 if defined java exit /b

@@ -2,6 +2,7 @@
 #     app      the folder with ironwright.jar
 #     options  the folder with the JVM option files
 #     command  the program name shown in messages
+#     caches   the folder with the start-up caches
 
 # --memory sets the heap limit. The search keeps the heap plus the visited set within it.
 first=-Xms256m
@@ -26,6 +27,10 @@ for option in ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${IRONWRIGHT_JAVA_OPTS-
   case $option in
   -XX:+Use*GC) collector= ;;
   -Xmx* | -XX:MaxHeapSize=*) first= ;;
+  # The JVM also rejects a start-up cache together with other class data sharing options.
+  -Xshare:* | -XX:AOT* | -XX:*SharedArchive* | -XX:SharedClassListFile=* | -XX:DumpLoadedClassList=* | -XX:ArchiveClassesAtExit=*)
+    caches=/dev/null
+    ;;
   esac
 done
 
@@ -33,14 +38,14 @@ done
 pages=
 [ ! -e /sys/kernel/mm/transparent_hugepage ] || pages=-XX:+UseTransparentHugePages
 
-cache=$app/ironwright.aot
+cache=$caches/ironwright.aot
 set -- -jar "$app/ironwright.jar" "$@"
 if [ $# -eq 2 ] || [ "$3" = window ]; then
-  collector='' pages='' first='' most='' cache=$app/window.aot
+  collector='' pages='' first='' most='' cache=$caches/window.aot
   set -- --module-path "$app/javafx" --add-modules javafx.controls \
     --enable-native-access=javafx.graphics "$@"
 fi
-if [ -f "$cache" ] && read -r place <"$app/ironwright.place" && [ "$place" = "$app" ]; then
+if [ -f "$cache" ] && read -r place 2>/dev/null <"$caches/ironwright.place" && [ "$place" = "$app" ]; then
   # A cache from another JDK is silently ignored, since it only speeds up the start.
   set -- -XX:AOTCache="$cache" -XX:AOTMode=auto "$@"
 fi

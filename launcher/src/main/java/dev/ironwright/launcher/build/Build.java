@@ -36,7 +36,7 @@ public final class Build {
     private static final int TRAINING_TIMEOUT_MINUTES = 3;
 
     /// The model checked in the training run for the ahead-of-time cache.
-    private static final String TRAINING_MODEL_FOLDER =
+    static final String TRAINING_MODEL_FOLDER =
             "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
     private static final Pattern MODULE_LINE_PATTERN =

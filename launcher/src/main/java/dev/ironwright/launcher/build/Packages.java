@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /// Creates installable packages for the current platform from a finished build. The start
@@ -130,6 +131,7 @@ public final class Packages {
                     checkoutRoot.resolve(".mvn").resolve(optionFileName),
                     stagingFolder.resolve("options").resolve(optionFileName));
         }
+        stageCacheTraining();
         // The documentation may link to the licence files, and thus include them already.
         var documentFiles = new LinkedHashSet<>(List.of(Path.of("LICENSE"), Path.of("NOTICE")));
         documentFiles.addAll(Documentation.documentationFiles(checkoutRoot));
@@ -142,6 +144,20 @@ public final class Packages {
         saveCommandOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
     }
 
+    /// Adds the files with which an installation creates its start-up caches. A cache is valid
+    /// only for one build in one folder, so it cannot be shipped.
+    private void stageCacheTraining() throws IOException {
+        for (var script : List.of("find-cache.sh", "train-cache.sh", "train-cache.ps1")) {
+            copyRecursively(
+                    packagingSourceFolder.resolve(script),
+                    stagingFolder.resolve("options").resolve(script));
+        }
+        copyRecursively(
+                checkoutRoot.resolve(Build.TRAINING_MODEL_FOLDER),
+                stagingFolder.resolve("app/training"));
+        Files.writeString(stagingFolder.resolve("app/build-id"), UUID.randomUUID().toString());
+    }
+
     /// Runs the packaged program with the given arguments, and saves its output as a file of
     /// the package.
     private void saveCommandOutput(String relativePath, String... arguments)
@@ -152,6 +168,7 @@ public final class Packages {
                 new ArrayList<>(List.of(stagingFolder.resolve("bin/" + START_SCRIPT).toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().put("IRONWRIGHT_START_CACHE", "off");
         runToCompletion(builder.redirectOutput(file.toFile()), command);
     }
 

@@ -16,6 +16,7 @@ import dev.ironwright.invariants.report.Version;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -54,6 +56,24 @@ class PackagesTest {
         assertTrue(
                 commandOutput.contains("java.home = " + installFolder() + "/ironwright/runtime"),
                 commandOutput);
+    }
+
+    @Test
+    @Timeout(600)
+    void archiveCreatesItsStartUpCachesAfterTheFirstCommand() throws Exception {
+        var startScript = Path.of(install());
+        var environment = new HashMap<String, String>();
+        environment.put("IRONWRIGHT_START_CACHE", "");
+        environment.put("XDG_CACHE_HOME", folder.toString());
+        check(startScript, environment);
+        while (ProcessHandle.allProcesses()
+                .anyMatch(it -> it.info().commandLine().orElse("").contains(startScript + " "))) {
+            Thread.sleep(200);
+        }
+        assertTrue(fileNames(folder.resolve("ironwright/start")).contains("window.aot"));
+        environment.put("IRONWRIGHT_JAVA_OPTS", "-Xlog:class+load:stderr");
+        var output = check(startScript, environment);
+        assertTrue(output.contains("dev.ironwright.launcher.Main source: shared objects file"));
     }
 
     @Test

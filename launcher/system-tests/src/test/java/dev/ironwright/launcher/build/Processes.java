@@ -23,6 +23,8 @@ final class Processes {
         builder.environment()
                 .keySet()
                 .removeAll(List.of("JAVA_HOME", "JAVA_TOOL_OPTIONS", "GITHUB_REF_TYPE"));
+        // Packages under test must not leave caches in the home folder.
+        builder.environment().put("IRONWRIGHT_START_CACHE", "off");
         builder.environment().putAll(environment);
         var process = builder.redirectErrorStream(true).start();
         try (var out = process.inputReader(StandardCharsets.UTF_8)) {
