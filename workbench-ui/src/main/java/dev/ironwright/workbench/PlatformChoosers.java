@@ -15,9 +15,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Implements [FileChoosers] with the platform's file dialogs and web browser.
 final class PlatformChoosers implements FileChoosers {
@@ -56,10 +59,7 @@ final class PlatformChoosers implements FileChoosers {
                 .add(
                         new FileChooser.ExtensionFilter(
                                 "Models, traces and scenarios",
-                                "*.scenario",
-                                "*.java",
-                                "*.jar",
-                                "*" + TraceFiles.ITF_EXTENSION));
+                                patterns(".scenario", ".java", ".jar", TraceFiles.ITF_EXTENSION)));
         return recordLastFolder(chooser.showOpenDialog(ownerWindow));
     }
 
@@ -176,10 +176,20 @@ final class PlatformChoosers implements FileChoosers {
         return new FileChooser.ExtensionFilter(title + " (*." + extension + ")", "*." + extension);
     }
 
+    /// Returns the patterns for extensions in both cases, which GTK's dialog distinguishes.
+    private static List<String> patterns(String... extensions) {
+        return Stream.of(extensions)
+                .flatMap(extension -> Stream.of(extension, extension.toUpperCase(Locale.ROOT)))
+                .map(extension -> "*" + extension)
+                .toList();
+    }
+
     private FileChooser scenarioChooser(String title) {
         var chooser = fileChooser(title);
         chooser.getExtensionFilters()
-                .add(new FileChooser.ExtensionFilter("Scenarios (*.scenario)", "*.scenario"));
+                .add(
+                        new FileChooser.ExtensionFilter(
+                                "Scenarios (*.scenario)", patterns(".scenario")));
         return chooser;
     }
 

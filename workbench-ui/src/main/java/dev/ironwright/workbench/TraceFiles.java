@@ -10,6 +10,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.ExportResult;
 import dev.ironwright.invariants.report.diagram.ExportableTrace;
 import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.ClaimType;
@@ -225,7 +226,7 @@ public final class TraceFiles {
     }
 
     static boolean isItfFile(String name) {
-        return name.endsWith(ITF_EXTENSION);
+        return FileNames.hasExtension(name, ITF_EXTENSION);
     }
 
     /// Opens a trace file and its model, replaying the trace to validate it.

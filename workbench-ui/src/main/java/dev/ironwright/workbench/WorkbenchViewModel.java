@@ -1,6 +1,7 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;
@@ -250,7 +251,7 @@ public final class WorkbenchViewModel {
         saveActions.confirmDiscardingEdits(() -> {
             if (TraceFiles.isItfFile(modelNameOrPath)) {
                 traceFiles.open(Path.of(modelNameOrPath));
-            } else if (modelNameOrPath.endsWith(".scenario")) {
+            } else if (FileNames.hasExtension(modelNameOrPath, ".scenario")) {
                 manualExploration.openScenario(Path.of(modelNameOrPath));
             } else {
                 openWithoutPrompt(modelNameOrPath);

@@ -223,4 +223,14 @@ class WorkbenchViewModelTest {
                 .findFirst()
                 .orElseThrow();
     }
+
+    @Test
+    void scenarioAndTraceExtensionsAreRecognizedInCapitals(@TempDir Path folder)
+            throws IOException {
+        var file = folder.resolve("GRANT.SCENARIO");
+        open(Files.writeString(file, "Grant\n\nmodel: lock\n\nhost0: Grant\n").toString());
+        assertEquals(List.of(), notices.notices());
+        assertEquals(Page.EXPLORE, window.pageProperty().get());
+        assertTrue(TraceFiles.isItfFile("BUG.ITF.JSON"));
+    }
 }

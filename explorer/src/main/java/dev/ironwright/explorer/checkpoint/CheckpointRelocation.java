@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.checkpoint;
 
+import dev.ironwright.protocols.internal.FileNames;
+
 import java.io.File;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -134,7 +136,10 @@ record CheckpointRelocation(Path originalFolder, Path currentFolder) {
     /// parent folder, which always exists.
     private static boolean hasSources(Path modelPath) {
         var sourceNames =
-                modelPath.toFile().list((_, name) -> name.endsWith(".java") || name.equals("src"));
+                modelPath
+                        .toFile()
+                        .list((_, name) ->
+                                FileNames.hasExtension(name, ".java") || name.equals("src"));
         return sourceNames == null ? Files.exists(modelPath) : sourceNames.length > 0;
     }
 

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
@@ -65,7 +66,10 @@ public final class StepLogs implements Closeable {
 
     private static List<Path> listLogFiles(Path folder, String fileSuffix) throws IOException {
         try (var folderEntries = Files.list(folder)) {
-            return folderEntries.filter(it -> it.toString().endsWith(fileSuffix)).sorted().toList();
+            return folderEntries
+                    .filter(it -> FileNames.hasExtension(it.toString(), fileSuffix))
+                    .sorted()
+                    .toList();
         }
     }
 

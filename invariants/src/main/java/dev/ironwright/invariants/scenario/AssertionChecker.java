@@ -5,6 +5,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.StateClaims.Violation;
+import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Labels;
@@ -76,7 +77,9 @@ final class AssertionChecker {
             return Optional.of("the step is enabled");
         }
         var disabledReasons = stepResolver.disabledReasons(state, stepPattern);
-        return expectedReason.isEmpty() || disabledReasons.contains(expectedReason.get())
+        var normalizedReasons = disabledReasons.stream().map(Spaces::normalize).toList();
+        return expectedReason.isEmpty()
+                        || normalizedReasons.contains(Spaces.normalize(expectedReason.get()))
                 ? Optional.empty()
                 : Optional.of(
                         "the step is disabled for a different reason: "

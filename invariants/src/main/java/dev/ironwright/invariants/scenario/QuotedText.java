@@ -42,9 +42,9 @@ final class QuotedText {
         }
     }
 
-    /// Returns whether a code point is a control character, line separator, format character
-    /// or lone surrogate. The zero-width joiner and non-joiner are not counted, because some
-    /// writing systems and emoji need them.
+    /// Returns whether a code point is a control character, line separator, format character,
+    /// non-ASCII space or lone surrogate. The zero-width joiner and non-joiner are not counted,
+    /// because some writing systems and emoji need them.
     private static boolean isInvisible(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
@@ -52,6 +52,7 @@ final class QuotedText {
                     Character.PARAGRAPH_SEPARATOR,
                     Character.SURROGATE ->
                     true;
+            case Character.SPACE_SEPARATOR -> codePoint != ' ';
             case Character.FORMAT ->
                     codePoint != ZERO_WIDTH_NON_JOINER && codePoint != ZERO_WIDTH_JOINER;
             default -> false;

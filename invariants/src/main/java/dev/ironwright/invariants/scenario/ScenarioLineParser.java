@@ -2,6 +2,7 @@ package dev.ironwright.invariants.scenario;
 
 import dev.ironwright.invariants.scenario.FieldCondition.ComparisonOperator;
 import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
+import dev.ironwright.protocols.internal.Spaces;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 /// Parses one line of the body of a scenario file.
 final class ScenarioLineParser {
 
+    private static final String NOTE_PREFIX = "note:";
     private static final String STEP_SYNTAX_HINT =
             "write a step as `host: Action(parameter=value) <- source Message[field=value]`";
 
@@ -28,18 +30,20 @@ final class ScenarioLineParser {
         if (text.isBlank() || text.startsWith("#")) {
             return new ScenarioLine.BlankOrComment(lineNumber, text.strip());
         }
-        if (text.strip().equals(ScenarioLine.LiftBoundsLine.LINE_TEXT)) {
+        if (text.stripLeading().startsWith(NOTE_PREFIX)) {
+            var noteText = text.stripLeading().substring(NOTE_PREFIX.length());
+            return new ScenarioLine.NoteLine(lineNumber, Spaces.strip(noteText));
+        }
+        var normalizedText = Spaces.normalizeOutsideQuotes(text);
+        if (normalizedText.strip().equals(ScenarioLine.LiftBoundsLine.LINE_TEXT)) {
             return new ScenarioLine.LiftBoundsLine(lineNumber);
         }
-        return new ScenarioLineParser(new LineTokenizer(fileName, lineNumber, text))
+        return new ScenarioLineParser(new LineTokenizer(fileName, lineNumber, normalizedText))
                 .parseContentLine();
     }
 
     private ScenarioLine parseContentLine() {
         int lineNumber = tokenizer.lineNumber();
-        if (tokenizer.tryConsume("note:")) {
-            return new ScenarioLine.NoteLine(lineNumber, tokenizer.takeRestOfLine());
-        }
         if (tokenizer.tryConsume("start:")) {
             if (parseAssertion() instanceof Assertion.StateAssertion stateAssertion) {
                 return new ScenarioLine.StartLine(lineNumber, stateAssertion);

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.scenario;
 
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.internal.Spaces;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ final class ScenarioReader {
     }
 
     static Scenario read(String fileName, String text) {
-        return new ScenarioReader(fileName, text.lines().map(String::stripTrailing).toList())
+        return new ScenarioReader(fileName, text.lines().map(Spaces::normalizeMargins).toList())
                 .readScenario();
     }
 
@@ -62,7 +63,7 @@ final class ScenarioReader {
     }
 
     private String readValueAfter(String linePrefix) {
-        var value = lines.get(lineIndex).substring(linePrefix.length()).strip();
+        var value = Spaces.strip(lines.get(lineIndex).substring(linePrefix.length()));
         if (value.isEmpty()) {
             throw syntaxError(lineIndex + 1, "expected a value after " + linePrefix);
         }
@@ -91,7 +92,8 @@ final class ScenarioReader {
         if (nameAndValue.length < 2) {
             throw syntaxError(lineNumber, "the setting has no value; write `set: name=value`");
         }
-        boundSettings.put(nameAndValue[0].strip(), decodeSetting(nameAndValue[1].strip()));
+        boundSettings.put(
+                Spaces.strip(nameAndValue[0]), decodeSetting(Spaces.strip(nameAndValue[1])));
     }
 
     /// Decodes the value on a `set:` line of a scenario file. A quoted value that contains a

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice;
 import dev.ironwright.protocols.internal.ClosestName;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
 
 import picocli.CommandLine.ParameterException;
@@ -45,13 +46,13 @@ final class UsageErrors {
     }
 
     private static boolean looksLikeModel(String unknownName) {
-        return unknownName.endsWith(".java")
-                || unknownName.endsWith(".jar")
+        return FileNames.hasExtension(unknownName, ".java")
+                || FileNames.hasExtension(unknownName, ".jar")
                 || Library.builtIn().entry(unknownName.replaceFirst(":.*", "")).isPresent();
     }
 
     private static boolean looksLikeScenario(String unknownName) {
-        return unknownName.endsWith(".scenario")
+        return FileNames.hasExtension(unknownName, ".scenario")
                 || ScenarioChoice.builtInScenarios().stream()
                         .anyMatch(builtInScenario -> builtInScenario.name().equals(unknownName));
     }

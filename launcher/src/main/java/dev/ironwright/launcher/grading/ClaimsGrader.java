@@ -11,6 +11,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -161,9 +162,8 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                     Files.isDirectory(directory) ? Files.list(directory) : Stream.<Path>empty()) {
                 var variantFile =
                         entries.filter(path ->
-                                        CourseLab.fileNameOf(path).equals(variantFileName)
-                                                || CourseLab.fileNameOf(path)
-                                                        .endsWith("." + variantFileName))
+                                        SourceReader.isVariantNamed(
+                                                CourseLab.fileNameOf(path), variantName))
                                 .findFirst();
                 if (variantFile.isPresent()) {
                     return new SourceFile(

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.grading;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
 
@@ -97,7 +98,7 @@ public record CourseLab(
 
     private void validateRequiredFiles() {
         for (var fileName : requiredFileNames) {
-            if (!fileName.endsWith(".java")) {
+            if (!FileNames.hasExtension(fileName, ".java")) {
                 continue;
             }
             if (handoutSources.stream().noneMatch(file -> file.name().equals(fileName))) {
@@ -129,7 +130,7 @@ public record CourseLab(
     }
 
     static boolean isJavaFile(Path file) {
-        return fileNameOf(file).endsWith(".java")
+        return FileNames.hasExtension(fileNameOf(file), ".java")
                 && !fileNameOf(file).startsWith(".")
                 && Files.isRegularFile(file);
     }

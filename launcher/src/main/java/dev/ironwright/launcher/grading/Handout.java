@@ -5,6 +5,7 @@ import com.google.common.collect.Streams;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -50,9 +51,9 @@ public record Handout(Map<String, byte[]> contentsByPath, List<String> instructo
         for (var file : publicFilesUnder(lab.folder().resolve(HANDOUT_FOLDER))) {
             rejectLinkToHidden(lab, file);
             var relativePath = lab.folder().relativize(file).toString().replace('\\', '/');
-            if (relativePath.endsWith(".java")) {
+            if (FileNames.hasExtension(relativePath, ".java")) {
                 javaFiles.add(new SourceFile(relativePath, TextFile.read(file)));
-            } else if (relativePath.endsWith(".scenario")) {
+            } else if (FileNames.hasExtension(relativePath, ".scenario")) {
                 contentsByPath.put(
                         relativePath, utf8Bytes(removeAnswers(relativePath, TextFile.read(file))));
             } else {

@@ -3,6 +3,8 @@ package dev.ironwright.launcher.grading;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 
+import dev.ironwright.protocols.internal.FileNames;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystems;
@@ -53,7 +55,7 @@ public record LabArchive(String rootFolderName, Handout handout, Optional<Path> 
         var startScript = Files.writeString(root.resolve("ironwright"), START_SCRIPT);
         Files.setPosixFilePermissions(startScript, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(root.resolve("ironwright.cmd"), WINDOWS_START_SCRIPT);
-        if (CourseLab.fileNameOf(archive).endsWith(".zip")) {
+        if (FileNames.hasExtension(CourseLab.fileNameOf(archive), ".zip")) {
             try (var zipFileSystem =
                     FileSystems.newFileSystem(
                             archive, Map.of("enablePosixFileAttributes", "true"))) {

@@ -8,6 +8,8 @@ import com.google.gson.JsonParser;
 
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.options.OptionValueParser;
+import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.protocols.internal.Spaces;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +36,10 @@ final class LabJsonParser {
     LabJsonParser(String fileName, String text) {
         this.fileName = fileName;
         try {
-            this.labObject = asObject("the file", JsonParser.parseString(text));
+            this.labObject =
+                    asObject(
+                            "the file",
+                            JsonParser.parseString(Spaces.normalizeOutsideQuotes(text)));
         } catch (JsonParseException e) {
             throw invalidValueError("the file", "JSON: " + e.getMessage());
         }
@@ -139,7 +144,7 @@ final class LabJsonParser {
     /// Reads the name of a level's scenario, which must be one of the submitted files.
     private String readScenarioFileName(JsonObject levelObject, String key) {
         var name = readString(levelObject, key);
-        if (!name.endsWith(".scenario") || !requiredFileNames().contains(name)) {
+        if (!FileNames.hasExtension(name, ".scenario") || !requiredFileNames().contains(name)) {
             throw invalidValueError(key, "a .scenario file that is also listed in `files`");
         }
         return name;

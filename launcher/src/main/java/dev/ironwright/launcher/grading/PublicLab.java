@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
+import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
@@ -112,7 +113,7 @@ public final class PublicLab {
         var text = TextFile.read(file);
         // Reports syntax errors with the file's name.
         var _ = new LabJsonParser(file.toString(), text);
-        return JsonParser.parseString(text).getAsJsonObject();
+        return JsonParser.parseString(Spaces.normalizeOutsideQuotes(text)).getAsJsonObject();
     }
 
     /// Removes references to instructor-only files from a level's JSON definition. Returns
@@ -143,7 +144,8 @@ public final class PublicLab {
 
     private boolean isPublicVariant(String variantName) {
         var variantPathPattern =
-                Pattern.compile("handout/([^/]*\\.)?" + Pattern.quote(variantName) + "\\.variant");
+                Pattern.compile(
+                        "handout/([^/]*\\.)?" + Pattern.quote(variantName) + "\\.(?i:variant)");
         return packedPaths.stream().anyMatch(variantPathPattern.asMatchPredicate());
     }
 

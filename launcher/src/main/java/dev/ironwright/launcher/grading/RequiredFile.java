@@ -2,6 +2,7 @@ package dev.ironwright.launcher.grading;
 
 import com.google.common.io.Files;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.SourceFile;
 
 import java.util.Optional;
@@ -71,7 +72,8 @@ final class RequiredFile {
         var dottedExtension = "." + Files.getFileExtension(name);
         var hasUniqueExtension =
                 lab.requiredFileNames().stream()
-                                .filter(requiredName -> requiredName.endsWith(dottedExtension))
+                                .filter(requiredName ->
+                                        FileNames.hasExtension(requiredName, dottedExtension))
                                 .count()
                         == 1;
         return prefixedNamePattern.matcher(fileName).matches()
@@ -102,7 +104,7 @@ final class RequiredFile {
     /// accepted for other kinds of file.
     boolean isDeclaredIn(String sourceText) {
         var typeNameRegex = Pattern.quote(Files.getNameWithoutExtension(name));
-        return !name.endsWith(".java")
+        return !FileNames.hasExtension(name, ".java")
                 || Pattern.compile("\\b(?:interface|class|record|enum)\\s+" + typeNameRegex + "\\b")
                         .matcher(sourceText)
                         .find();

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.grading;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.ModelErrorText;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
@@ -73,7 +74,8 @@ final class SubmissionGrader {
             LabLevel level, Function<GradedModel, LevelOutcome> gradingFunction) {
         var fileProblems =
                 submission.problemsByFileName().entrySet().stream()
-                        .filter(problemEntry -> problemEntry.getKey().endsWith(".java"))
+                        .filter(problemEntry ->
+                                FileNames.hasExtension(problemEntry.getKey(), ".java"))
                         .map(Map.Entry::getValue)
                         .toList();
         if (!fileProblems.isEmpty()) {

@@ -4,6 +4,7 @@ import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Variant;
@@ -62,7 +63,7 @@ public final class ProtocolListText {
     }
 
     private static String scenarioName(SourceFile scenarioFile) {
-        return scenarioFile.name().replaceFirst("\\.scenario$", "");
+        return FileNames.withoutExtension(scenarioFile.name(), ".scenario");
     }
 
     private void addLabelledList(List<String> lines, String label, List<String> values) {

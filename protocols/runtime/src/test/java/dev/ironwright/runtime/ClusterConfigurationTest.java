@@ -8,8 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,5 +167,35 @@ final class ClusterConfigurationTest {
         assertEquals(
                 "the configuration is not valid UTF-8; convert the file " + file,
                 error.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u00A0", "\u202F", "\u2007", "\u3000", "\u200B", "\uFEFF"})
+    void unicodeSpacesAroundKeysValuesAndCommentsAreIgnored(String space) throws Exception {
+        var text = "_# note\n_\n_host.replica0_=_127.0.0.1:7400_\nset.others_=_0_\ncluster =_a_b_";
+        var configuration = read(text.replace("_", space));
+        assertEquals(7400, configuration.address(FIRST).getPort());
+        assertEquals(Map.of("others", "0"), configuration.parameters());
+        assertEquals("a" + space + "b", configuration.name());
+        for (var value : List.of("_a_b_", "a_b__# disk", "a_b_ # disk", "_\"a_b\"_# disk")) {
+            assertEquals(folder.resolve("a" + space + "b"), data(value.replace("_", space)), value);
+        }
+    }
+
+    @Test
+    void existingDataDirectoryEndingInNoBreakSpaceIsStillUsed() throws Exception {
+        var existingDirectory = Files.createDirectory(folder.resolve("data\u00A0"));
+        assertEquals(existingDirectory, data("data\u00A0"));
+        assertEquals(existingDirectory, data("data\u00A0 # disk"));
+        Files.createDirectory(folder.resolve("data"));
+        assertThrows(BadConfigurationException.class, () -> data("data\u00A0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithByteOrderMarkIsAccepted(Charset encoding) throws Exception {
+        var text = "\uFEFFhost.replica0 = 127.0.0.1:7400\nset.others = 0\ncluster = höhle";
+        var file = Files.write(folder.resolve("cluster.conf"), text.getBytes(encoding));
+        assertEquals("höhle", ClusterConfiguration.read(file, new EchoCode()).name());
     }
 }

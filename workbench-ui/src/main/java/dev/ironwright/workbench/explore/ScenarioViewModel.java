@@ -451,7 +451,7 @@ public final class ScenarioViewModel {
 
     private static String titleFromFileName(Path file) {
         return String.valueOf(file.getFileName())
-                .replaceFirst("\\.scenario$", "")
+                .replaceFirst("(?i)\\.scenario$", "")
                 .replace('-', ' ');
     }
 }

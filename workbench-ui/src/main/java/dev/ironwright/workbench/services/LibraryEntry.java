@@ -42,7 +42,7 @@ public record LibraryEntry(
 
     /// Creates the entry for a scenario file, using its first line as the title.
     private static BundledScenario bundledScenario(String protocolName, SourceFile file) {
-        var name = file.name().replaceFirst("^.*/", "").replaceFirst("\\.scenario$", "");
+        var name = file.name().replaceFirst("^.*/", "").replaceFirst("(?i)\\.scenario$", "");
         var title = file.text().strip().lines().findFirst().orElse(name);
         return new BundledScenario(protocolName + "/" + name, title, file.text());
     }

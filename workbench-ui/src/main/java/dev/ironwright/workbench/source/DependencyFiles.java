@@ -1,6 +1,8 @@
 package dev.ironwright.workbench.source;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,21 +41,15 @@ record DependencyFiles(Map<Path, Integer> changeHashesByFile) {
         if (modelFile.isEmpty()) {
             return NONE;
         }
-        var variantFile =
+        var variantFiles =
                 colonIndex < 0
-                        ? Optional.<Path>empty()
-                        : existingPath(
-                                modelNameOrPath
-                                                .substring(0, colonIndex)
-                                                .replaceFirst("\\.java$", "")
-                                        + "."
-                                        + modelNameOrPath.substring(colonIndex + 1)
-                                        + ".variant");
+                        ? Stream.<Path>empty()
+                        : variantFiles(modelFile.get(), modelNameOrPath.substring(colonIndex + 1));
         var editedNames = editedFiles.stream().map(FileSnapshot::fileName).toList();
         var watchedFiles =
                 Stream.of(
                                 modelFile.stream(),
-                                variantFile.stream(),
+                                variantFiles,
                                 sources.stream()
                                         .flatMap(file -> existingPath(file.name()).stream()))
                         .flatMap(pathStream -> pathStream)
@@ -62,6 +58,18 @@ record DependencyFiles(Map<Path, Integer> changeHashesByFile) {
                         .distinct()
                         .toList();
         return new DependencyFiles(computeChangeHashes(watchedFiles));
+    }
+
+    /// Returns the files next to a model's file that define one of its variants.
+    private static Stream<Path> variantFiles(Path modelFile, String variantName) {
+        var modelName =
+                FileNames.withoutExtension(String.valueOf(modelFile.getFileName()), ".java");
+        var siblingNames = modelFile.toAbsolutePath().resolveSibling("").toFile().list();
+        return Stream.ofNullable(siblingNames)
+                .flatMap(Stream::of)
+                .filter(name -> name.startsWith(modelName + "."))
+                .filter(name -> SourceReader.isVariantNamed(name, variantName))
+                .map(modelFile::resolveSibling);
     }
 
     private static Optional<Path> existingPath(String name) {

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.source;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -112,7 +113,8 @@ record ModelLoadResult(
     private static Optional<Path> saveLocation(String modelNameOrPath) {
         try {
             var path = Path.of(modelNameOrPath);
-            var isWritableKind = Files.isDirectory(path) || modelNameOrPath.endsWith(".java");
+            var isWritableKind =
+                    Files.isDirectory(path) || FileNames.hasExtension(modelNameOrPath, ".java");
             return Optional.of(path)
                     .filter(candidatePath ->
                             isWritableKind

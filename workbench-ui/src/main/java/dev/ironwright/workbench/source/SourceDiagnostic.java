@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.source;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -51,7 +52,7 @@ public record SourceDiagnostic(
         var file =
                 files.stream()
                         .filter(sourceFile ->
-                                fileName(sourceFile.name()).equals(topLevelClass + ".java"))
+                                FileNames.isSourceOf(fileName(sourceFile.name()), topLevelClass))
                         .findFirst()
                         .or(() -> files.stream().findFirst());
         var line =

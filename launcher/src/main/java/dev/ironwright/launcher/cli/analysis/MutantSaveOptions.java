@@ -6,6 +6,7 @@ import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.loader.TextFile;
 
 import picocli.CommandLine.Model.OptionSpec;
@@ -123,7 +124,7 @@ record MutantSaveOptions(
         var studentNames =
                 TextFile.read(file)
                         .lines()
-                        .map(String::strip)
+                        .map(name -> Spaces.normalize(name).strip())
                         .filter(name -> !name.isEmpty())
                         .distinct()
                         .toList();

@@ -2,6 +2,8 @@ package dev.ironwright.launcher.cli.common;
 
 import com.google.common.base.Splitter;
 
+import dev.ironwright.protocols.internal.FileNames;
+
 import picocli.CommandLine.Model.OptionSpec;
 
 import java.io.File;
@@ -85,8 +87,7 @@ public final class ClassPathOption {
             return List.of(Path.of(entry));
         }
         try (var files = Files.list(Path.of(entry.substring(0, entry.length() - 1)))) {
-            return files.filter(file ->
-                            file.toString().endsWith(".jar") || file.toString().endsWith(".JAR"))
+            return files.filter(file -> FileNames.hasExtension(file.toString(), ".jar"))
                     .sorted()
                     .toList();
         }

@@ -12,6 +12,7 @@ import dev.ironwright.launcher.grading.CourseLab;
 import dev.ironwright.launcher.grading.Handout;
 import dev.ironwright.launcher.grading.LabArchive;
 import dev.ironwright.launcher.grading.LabException;
+import dev.ironwright.protocols.internal.FileNames;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -132,7 +133,9 @@ public final class CourseCommand implements Command {
     private static Path outputZipFile(ParsedOptions parsedOptions, String labName) {
         var zipFile = Path.of(parsedOptions.stringValue(OUTPUT_OPTION).orElse(labName + ".zip"));
         var folder = zipFile.toAbsolutePath().getParent();
-        if (!zipFile.toString().endsWith(".zip") || folder == null || !Files.isDirectory(folder)) {
+        if (!FileNames.hasExtension(zipFile.toString(), ".zip")
+                || folder == null
+                || !Files.isDirectory(folder)) {
             throw OptionException.invalidValue(
                     OUTPUT_OPTION, zipFile.toString(), "a .zip file in a folder that exists");
         }
@@ -147,7 +150,8 @@ public final class CourseCommand implements Command {
     private static Path requireProgramArchive(String fileName) {
         var file = Path.of(fileName);
         if (!Files.isRegularFile(file)
-                || !fileName.endsWith(".zip") && !fileName.endsWith(".tar.gz")) {
+                || !FileNames.hasExtension(fileName, ".zip")
+                        && !FileNames.hasExtension(fileName, ".tar.gz")) {
             throw OptionException.invalidValue(
                     PROGRAM_OPTION, fileName, "a .tar.gz or .zip built by ./ironwright package");
         }

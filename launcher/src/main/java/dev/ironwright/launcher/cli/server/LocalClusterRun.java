@@ -13,6 +13,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.run.LocalClusterMonitor;
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType.Bound;
 import dev.ironwright.runtime.BadConfigurationException;
@@ -47,7 +48,7 @@ record LocalClusterRun(
 
     /// Returns the constant of a model's `Application` enum that `--app` selects.
     static String applicationConstant(String appName) {
-        return appName.endsWith(".java") ? "custom" : appName.replace('-', '_');
+        return FileNames.hasExtension(appName, ".java") ? "custom" : appName.replace('-', '_');
     }
 
     ExitCode run() throws BadConfigurationException, IOException {

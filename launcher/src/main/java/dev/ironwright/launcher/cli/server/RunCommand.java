@@ -12,6 +12,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
@@ -208,7 +209,9 @@ public final class RunCommand implements Command {
                 GeneratedServers.cache(console.processEnvironment().environmentVariables());
         var generatedServers = GeneratedServers.cached(loadedModel.compiledModel(), cacheFolder);
         var appSourceFile =
-                parsedOptions.stringValue("--app").filter(name -> name.endsWith(".java"));
+                parsedOptions
+                        .stringValue("--app")
+                        .filter(name -> FileNames.hasExtension(name, ".java"));
         return appSourceFile.isPresent()
                 ? generatedServers.with(Path.of(appSourceFile.get()), cacheFolder)
                 : generatedServers;

@@ -8,6 +8,7 @@ import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.ClosestName;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.UndecodableException;
@@ -61,7 +62,8 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
 
     static ScenarioChoice of(String scenarioOrModelName) throws IOException {
         var path = Path.of(scenarioOrModelName);
-        if (scenarioOrModelName.endsWith(FILE_EXTENSION) && Files.isRegularFile(path)) {
+        if (FileNames.hasExtension(scenarioOrModelName, FILE_EXTENSION)
+                && Files.isRegularFile(path)) {
             var scenario = Scenario.parse(scenarioOrModelName, readScenarioText(path));
             return new ScenarioChoice(scenario, resolveModelName(path, scenario));
         }

@@ -8,6 +8,7 @@ import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.ExactText;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.loader.TextFile;
 
@@ -100,7 +101,9 @@ record CustomExtensionClass(
             String sourceText,
             String collectionsPackage)
             throws IOException {
-        var sources = Map.of(sourceFile.getFileName().toString(), sourceText);
+        // The compiler accepts only a lowercase extension.
+        var baseName = FileNames.withoutExtension(sourceFile.getFileName().toString(), ".java");
+        var sources = Map.of(baseName + ".java", sourceText);
         var compilerOptions = compilerOptions(classFolders);
         var compilation = InMemory.compile(sources, compilerOptions);
         if (compilation.errors().isEmpty()) {

@@ -103,8 +103,8 @@ public final class Loader {
     private static Optional<String> variantSuffix(Path path, Optional<String> nameSuffix) {
         return nameSuffix.filter(suffixName ->
                 SourceReader.readVariants(path).stream()
-                                .anyMatch(
-                                        file -> file.name().endsWith("." + suffixName + ".variant"))
+                                .anyMatch(file ->
+                                        SourceReader.isVariantNamed(file.simpleName(), suffixName))
                         || !new SourceOutline(SourceReader.read(path)).declaresType(suffixName));
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.FileNames;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -197,7 +199,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
             }
             return switch (fileNameRule) {
                 case ANY -> !simpleName.endsWith("-info");
-                case AS_THE_FILE -> ("/" + file.name()).endsWith("/" + simpleName + ".java");
+                case AS_THE_FILE -> FileNames.isSourceOf(file.simpleName(), simpleName);
             };
         }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
@@ -40,7 +41,7 @@ record PackageFiles(Class<?> protocolClass) {
 
     /// The files of the scenarios of the package's protocol.
     List<SourceFile> scenarios() {
-        return readMatching(name -> name.endsWith(".scenario")).toList();
+        return readMatching(name -> FileNames.hasExtension(name, ".scenario")).toList();
     }
 
     private Stream<SourceFile> readMatching(Predicate<String> fileNameFilter) {

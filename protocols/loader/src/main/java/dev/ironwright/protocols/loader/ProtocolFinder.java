@@ -2,6 +2,7 @@ package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.internal.source.Libraries;
 import dev.ironwright.protocols.loader.internal.source.SourceOutline;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
@@ -119,7 +120,9 @@ final class ProtocolFinder {
                         && !sourceTree.inheritsFromAny(file, Set.of("Specification"));
         return protocolNames.stream()
                 .map(declaredType ->
-                        isOnlyProtocol || file.file().simpleName().equals(declaredType + ".java")
+                        isOnlyProtocol
+                                        || FileNames.isSourceOf(
+                                                file.file().simpleName(), declaredType)
                                 ? name
                                 : name + ":" + declaredType)
                 .toList();

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.internal;
 
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.internal.Spaces;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,8 +31,11 @@ public final class ServerParameters {
                         DEFAULT_VALUE_LITERAL.matcher(defaultsDeclaration.group()).results())
                 .forEach(match -> valuesByParameter.put(match.group(1), match.group(2)));
         project.file("cluster.conf").stream()
-                .flatMap(file -> CONFIGURATION_SETTING.matcher(file.text()).results())
-                .forEach(match -> valuesByParameter.replace(match.group(1), match.group(2)));
+                .flatMap(file -> file.text().lines().map(Spaces::strip))
+                .flatMap(line -> CONFIGURATION_SETTING.matcher(line).results())
+                .forEach(match ->
+                        valuesByParameter.replace(
+                                Spaces.strip(match.group(1)), Spaces.strip(match.group(2))));
         return valuesByParameter;
     }
 

@@ -7,6 +7,7 @@ import dev.ironwright.runtime.BadConfigurationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -18,14 +19,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Parses a file of `key = value` lines and `#` comments. A byte order mark, carriage returns
-/// and surrounding whitespace are ignored.
+/// and surrounding whitespace, including no-break and zero-width spaces, are ignored.
 public final class ConfigurationFile {
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    /// Matches a space of any kind. The byte order mark is also a zero-width space.
+    private static final Pattern SPACE =
+            Pattern.compile("[\\p{javaWhitespace}\\p{Zs}\\u200B\\u2060\\uFEFF]");
+
+    private static final Pattern ASCII_SPACE = Pattern.compile("\\s");
 
     private static final int MAX_BYTES = 1 << 20;
-
-    private static final Pattern QUOTED_VALUE = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
 
     private final Path file;
     private final Map<String, Entry> entries;
@@ -36,7 +39,14 @@ public final class ConfigurationFile {
     }
 
     /// A configuration value and its line number, starting at 1.
-    record Entry(String value, int lineNumber) {}
+    ///
+    /// @param literalValue the value with any no-break or zero-width spaces that surround it
+    record Entry(String value, int lineNumber, String literalValue) {
+
+        Entry(String value, int lineNumber) {
+            this(value, lineNumber, value);
+        }
+    }
 
     public static ConfigurationFile read(Path file) throws BadConfigurationException {
         try (var in = Files.newInputStream(file)) {
@@ -45,7 +55,7 @@ public final class ConfigurationFile {
                 throw new BadConfigurationException(
                         "the configuration exceeds the limit of 1 MiB; check the path " + file);
             }
-            return parse(file, StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
+            return parse(file, encodingOf(bytes).newDecoder().decode(bytes).toString());
         } catch (CharacterCodingException e) {
             throw new BadConfigurationException(
                     "the configuration is not valid UTF-8; convert the file " + file, e);
@@ -55,15 +65,29 @@ public final class ConfigurationFile {
         }
     }
 
+    /// Returns UTF-16, which Windows PowerShell writes, if the file has its byte order mark.
+    private static Charset encodingOf(ByteBuffer bytes) {
+        boolean hasUtf16Mark =
+                bytes.remaining() >= Character.BYTES
+                        && (bytes.getChar(0) == 0xFEFF || bytes.getChar(0) == 0xFFFE);
+        return hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    }
+
+    /// Removes leading and trailing spaces of every kind.
+    private static String strip(String text) {
+        var asciiSpacedText = SPACE.matcher(text).replaceAll(" ");
+        int start = text.length() - asciiSpacedText.stripLeading().length();
+        return text.substring(start, start + asciiSpacedText.strip().length());
+    }
+
     private static ConfigurationFile parse(Path file, String text)
             throws BadConfigurationException {
         var configuration = new ConfigurationFile(file, new LinkedHashMap<>());
-        var lines =
-                text.replaceFirst("^" + BYTE_ORDER_MARK, "").lines().map(String::strip).toList();
+        var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
-            var line = lines.get(i);
+            var line = strip(lines.get(i));
             if (!line.isEmpty() && !line.startsWith("#")) {
-                configuration.parseLine(line, i + 1);
+                configuration.parseLine(lines.get(i), i + 1);
             }
         }
         return configuration;
@@ -71,15 +95,16 @@ public final class ConfigurationFile {
 
     private void parseLine(String line, int lineNumber) throws BadConfigurationException {
         int equalsIndex = line.indexOf('=');
-        if (equalsIndex < 1) {
-            throw error(lineNumber, "expected KEY = VALUE, found: " + line);
+        var key = strip(line.substring(0, Math.max(0, equalsIndex)));
+        if (key.isEmpty()) {
+            throw error(lineNumber, "expected KEY = VALUE, found: " + strip(line));
         }
-        var key = line.substring(0, equalsIndex).strip();
-        var value = line.substring(equalsIndex + 1).strip();
+        var literalValue = line.substring(equalsIndex + 1).strip();
+        var value = strip(literalValue);
         if (value.isEmpty()) {
             throw error(lineNumber, "missing value; add one or remove the key " + key);
         }
-        var previousEntry = entries.putIfAbsent(key, new Entry(value, lineNumber));
+        var previousEntry = entries.putIfAbsent(key, new Entry(value, lineNumber, literalValue));
         if (previousEntry != null) {
             throw error(
                     lineNumber,
@@ -103,8 +128,16 @@ public final class ConfigurationFile {
         if (entry == null) {
             return Optional.empty();
         }
-        var literalPath = pathIfExists(entry.value);
-        var expandedPath = expandPathValue(entry.value);
+        var expandedPath = expandPathValue(entry.value, SPACE);
+        // Earlier versions made no-break spaces part of the name, and may have stored data there.
+        var earlierExpandedPath = expandPathValue(entry.literalValue, ASCII_SPACE);
+        var literalPath =
+                pathIfExists(entry.literalValue)
+                        .or(() ->
+                                earlierExpandedPath.equals(expandedPath)
+                                        ? Optional.empty()
+                                        : pathIfExists(earlierExpandedPath))
+                        .or(() -> pathIfExists(entry.value));
         if (literalPath.isPresent()) {
             var interpretedPath =
                     pathIfExists(expandedPath)
@@ -132,12 +165,12 @@ public final class ConfigurationFile {
         }
     }
 
-    private static String expandPathValue(String value) {
-        var quotedMatcher = QUOTED_VALUE.matcher(value);
+    private static String expandPathValue(String value, Pattern space) {
+        var quotedMatcher = Pattern.compile("([\"'])(.*?)\\1" + space + "*(#.*)?").matcher(value);
         var unquotedValue =
                 quotedMatcher.matches()
                         ? quotedMatcher.group(2)
-                        : value.replaceFirst("(^|\\s)#.*", "").strip();
+                        : value.replaceFirst("(^|(?<!%s)%<s++)#.*".formatted(space), "").strip();
         return unquotedValue.matches("~([/\\\\].*)?")
                 ? System.getProperty("user.home") + unquotedValue.substring(1)
                 : unquotedValue;

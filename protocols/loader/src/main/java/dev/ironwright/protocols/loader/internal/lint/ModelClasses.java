@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
@@ -168,7 +169,7 @@ public record ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
         var fileName = String.valueOf(Path.of(modelLocation).getFileName());
         var protocolsNamedAfterFile =
                 protocols.stream()
-                        .filter(type -> fileName.equals(type.getSimpleName() + ".java"))
+                        .filter(type -> FileNames.isSourceOf(fileName, type.getSimpleName()))
                         .toList();
         var implementations =
                 protocols.stream()

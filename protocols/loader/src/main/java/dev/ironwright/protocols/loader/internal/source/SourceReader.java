@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader.internal.source;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -16,7 +17,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -117,7 +117,15 @@ public final class SourceReader {
 
     /// Returns whether a file name, without its folder, is that of a variant.
     public static boolean isVariant(String fileName) {
-        return isVisible(fileName) && fileName.endsWith(".variant");
+        return isVisible(fileName) && FileNames.hasExtension(fileName, ".variant");
+    }
+
+    /// Returns whether a file name is `variantName.variant`, with or without a model's name as
+    /// its prefix.
+    public static boolean isVariantNamed(String fileName, String variantName) {
+        return FileNames.hasExtension(fileName, ".variant")
+                && ("." + FileNames.withoutExtension(fileName, ".variant"))
+                        .endsWith("." + variantName);
     }
 
     /// Returns true for a Java file, except `module-info.java` and `package-info.java`.
@@ -127,10 +135,9 @@ public final class SourceReader {
 
     /// Returns whether a file name, without its folder, is that of a Java class.
     public static boolean isSource(String fileName) {
-        var lowerCaseName = fileName.toLowerCase(Locale.ROOT);
         return isVisible(fileName)
-                && lowerCaseName.endsWith(".java")
-                && !lowerCaseName.endsWith("-info.java");
+                && FileNames.hasExtension(fileName, ".java")
+                && !FileNames.hasExtension(fileName, "-info.java");
     }
 
     /// Returns false for hidden files, such as the Emacs lock `.#Lock.java`, which is often a

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader.internal.source;
 
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -120,7 +121,7 @@ public final class SourceTree {
             file.topLevelNames().stream()
                     .filter(typeName ->
                             initialFiles.contains(file)
-                                    || file.file().simpleName().equals(typeName + ".java"))
+                                    || FileNames.isSourceOf(file.file().simpleName(), typeName))
                     .forEach(typeName -> filesByTypeName.putIfAbsent(typeName, file));
         }
         files.forEach(file ->

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader.internal.source;
 
+import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -29,7 +30,15 @@ final class VariantFileParser {
 
     private VariantFileParser(SourceFile file) {
         this.file = file;
-        lines = file.lines();
+        lines = file.lines().stream().map(VariantFileParser::normalizeSpaces).toList();
+    }
+
+    /// Normalizes the spaces of a line, except within literals and within a setting's value.
+    private static String normalizeSpaces(String line) {
+        var trimmedLine = Spaces.normalizeMargins(line);
+        return trimmedLine.startsWith("set:")
+                ? trimmedLine
+                : Spaces.normalizeOutsideQuotes(trimmedLine);
     }
 
     /// @throws LoadException naming the line that is no variant's
@@ -71,7 +80,7 @@ final class VariantFileParser {
             if (nameAndValue.length < 2) {
                 throw syntaxError(lineNumber, "the setting has no value; write `set: name=value`");
             }
-            boundSettings.put(nameAndValue[0].strip(), nameAndValue[1].strip());
+            boundSettings.put(Spaces.strip(nameAndValue[0]), Spaces.strip(nameAndValue[1]));
         } else if (line.startsWith("goal:")) {
             goals.add(line.substring("goal:".length()).strip());
         } else if (line.matches("search:\\s*\\S+\\s*")) {

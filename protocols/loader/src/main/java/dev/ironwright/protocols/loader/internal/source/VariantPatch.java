@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader.internal.source;
 
 import dev.ironwright.protocols.internal.ClosestName;
+import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -102,7 +103,7 @@ public record VariantPatch(SourceFile variantFile, Variant variant) {
 
     private static Stream<HunkMatch> matchesOf(Variant.Hunk hunk, SourceFile file) {
         var oldLines = hunk.oldLines();
-        var lines = file.lines();
+        var lines = file.lines().stream().map(Spaces::normalizeOutsideQuotes).toList();
         return IntStream.rangeClosed(0, lines.size() - oldLines.size())
                 .filter(lineIndex ->
                         IntStream.range(0, oldLines.size())
