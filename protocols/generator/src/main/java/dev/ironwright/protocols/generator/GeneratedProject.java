@@ -76,6 +76,7 @@ public record GeneratedProject(
                         .filter(file -> file.path().startsWith("src/main/java/"))
                         .filter(file -> file.path().endsWith("Codec.java"))
                         .map(GeneratedProject::className)
+                        .filter(name -> !types.containsValue(name) && !hosts.containsValue(name))
                         .findFirst();
         return new Target(
                 loader,

@@ -40,13 +40,18 @@ class JavaIdiomsTest {
                 "setup-methods",
                 "api-enums",
                 "tokens",
-                "generics"
+                "generics",
+                "nested-messages",
+                "nested-roles",
+                "generated-names",
+                "evaluation-order",
+                "local-classes"
             })
     void generatedServerCompilesAndMatchesModel(String idiom) {
         var model = load(text(idiom));
         assertConforms(model, Map.of());
         var project = Generator.generate(model);
-        assertTrue(project.file("cluster.conf").isPresent(), "no server was generated");
+        assertTrue(project.server().isPresent(), "no server was generated");
         var tests =
                 project.files().stream()
                         .filter(file -> file.path().startsWith("src/test/java/"))

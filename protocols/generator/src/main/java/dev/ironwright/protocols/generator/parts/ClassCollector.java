@@ -35,7 +35,7 @@ final class ClassCollector {
     private final Map<String, String> codeByClass = new LinkedHashMap<>();
 
     private final Map<String, String> stateRecordCodeByHost = new TreeMap<>();
-    private final SharedMembers sharedMemberCodeByName;
+    private final SharedMembers sharedMembers;
     private final Set<Declared> includedTypes = new LinkedHashSet<>();
 
     private final ServerMainFile serverFile;
@@ -52,8 +52,13 @@ final class ClassCollector {
         this.modelSource = modelSource;
         this.messageTypes = MessageTypes.of(modelSource);
         this.layout = ProjectLayout.of(modelSource, roles, messageTypes);
-        this.typeNames = TypeNames.of(modelSource, roles, layout::qualifiedName);
-        this.sharedMemberCodeByName = new SharedMembers(modelSource, typeNames);
+        this.typeNames =
+                TypeNames.of(
+                        modelSource,
+                        roles,
+                        new TypeNames.Placement(
+                                layout::qualifiedName, messageTypes.addedSupertypes()));
+        this.sharedMembers = new SharedMembers(modelSource, typeNames);
         this.typeText = new TypeDeclarationCopier(layout, messageTypes, typeNames);
         this.hostClasses =
                 roles.stream()
@@ -127,11 +132,9 @@ final class ClassCollector {
             if (messageTypes.declaredRootInterface().isEmpty()) {
                 codeByClass.put(messageTypes.rootInterfaceName(), typeText.rootMessageInterface());
             }
-            modelSource.types().stream()
-                    .filter(type ->
-                            messageTypes.concreteTypes().stream()
-                                    .anyMatch(messageType -> isDeclaredIn(messageType, type)))
-                    .forEach(this::includeType);
+            messageTypes.concreteTypes().stream()
+                    .flatMap(type -> modelSource.outermost(type).stream())
+                    .forEach(type -> typeNames.table().use(type.symbol()));
         }
         generateHostClasses();
         markTypesUsedByTemplates();
@@ -154,10 +157,10 @@ final class ClassCollector {
                                             .stateRecordSource(role));
                 }
             }
-            sharedMemberCodeByName.copyUsedMembers();
+            sharedMembers.copyUsedMembers();
         } while (previousDeclarationCount != declarationCount());
         generateHostClasses();
-        sharedMemberCodeByName
+        sharedMembers
                 .classText()
                 .ifPresent(text -> codeByClass.put(modelSource.protocol().name(), text));
     }
@@ -165,7 +168,7 @@ final class ClassCollector {
     private int declarationCount() {
         return includedTypes.size()
                 + stateRecordCodeByHost.size()
-                + sharedMemberCodeByName.size()
+                + sharedMembers.size()
                 + typeNames.table().usedSymbols().size();
     }
 
@@ -196,17 +199,6 @@ final class ClassCollector {
 
     private List<Role> roles() {
         return layout.roles();
-    }
-
-    private static boolean isDeclaredIn(Class<?> messageType, Declared type) {
-        for (Class<?> enclosingClass = messageType;
-                enclosingClass != null;
-                enclosingClass = enclosingClass.getDeclaringClass()) {
-            if (enclosingClass == type.type()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean isReferenced(Declared type) {

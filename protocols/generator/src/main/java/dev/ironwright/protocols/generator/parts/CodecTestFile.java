@@ -1,10 +1,16 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Writes the generated project's test of its codec.
 record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
+
+    /// Matches a type name, but not a placeholder such as `@Test@`.
+    private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*+(?!@)");
 
     String className() {
         return CodecFile.className(layout) + "Test";
@@ -17,7 +23,15 @@ record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
                         .flatMap(
                                 messageType -> sampleValues.sampleExpressions(messageType).stream())
                         .collect(Collectors.joining(",\n                    "));
-        return CLASS_TEMPLATE
+        // A model type may have the name of a class that the template uses.
+        return Tokens.replaceAll(
+                        CLASS_TEMPLATE,
+                        SIMPLE_NAME,
+                        name ->
+                                layout.modelSource().type(name.group()).isPresent()
+                                        ? IMPORTS_BY_SIMPLE_NAME.getOrDefault(
+                                                name.group(), name.group())
+                                        : name.group())
                 .replace("@Test@", className())
                 .replace("@Codec@", CodecFile.className(layout))
                 .replace("@Root@", messageTypes.rootInterfaceName())

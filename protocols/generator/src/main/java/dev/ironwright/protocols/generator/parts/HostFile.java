@@ -193,6 +193,9 @@ final class HostFile {
         var usedNames = new HashSet<String>();
         hostCode.actions().forEach(action -> usedNames.add(action.name()));
         usedNames.add(hostCode.start().name());
+        if (hostCode.takesSnapshot()) {
+            usedNames.add("snapshot");
+        }
         return Names.pick(usedNames, fieldName, fieldName + "Now");
     }
 

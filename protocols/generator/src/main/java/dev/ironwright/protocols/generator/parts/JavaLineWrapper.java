@@ -32,7 +32,7 @@ final class JavaLineWrapper {
     /// Returns the offsets of the comments that span lines, which cannot be wrapped line by line.
     private static RangeSet<Integer> multiLineComments(String code) {
         RangeSet<Integer> offsets = TreeRangeSet.create();
-        for (var token : Tokens.all(code)) {
+        for (var token : code.contains("/*") ? Tokens.all(code) : List.<Tokens.Token>of()) {
             if (token.category().isComment() && token.text().strip().contains("\n")) {
                 offsets.add(Range.closedOpen(token.begin(), token.end()));
             }

@@ -3,12 +3,14 @@ package dev.ironwright.protocols.generator.parts;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.Symbol;
 
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A model's message types and their common sealed interface.
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 /// @param rootInterfaceName the simple name of the interface
 /// @param declaredRootInterface the model's declaration of the interface, or empty if it must be
 ///     generated
-/// @param directSubtypes the direct subtypes of `Message`
+/// @param directSubtypes the outermost message types whose subtypes are all known
 /// @param concreteTypes all concrete message types, in source order
 record MessageTypes(
         String rootInterfaceName,
@@ -25,16 +27,26 @@ record MessageTypes(
         List<Class<?>> concreteTypes) {
 
     static MessageTypes of(ModelSource modelSource) {
-        var concreteTypes = new ArrayList<Class<?>>();
-        modelSource.types().forEach(type -> collectMessageTypes(type.type(), concreteTypes));
-        var directSubtypes =
+        var messageClasses =
                 modelSource.types().stream()
-                        .filter(type -> Message.class.isAssignableFrom(type.type()))
-                        .filter(type ->
-                                List.of(type.type().getInterfaces()).contains(Message.class))
+                        .flatMap(type -> withNestedClasses(type.type()))
+                        .filter(Message.class::isAssignableFrom)
+                        .distinct()
+                        .toList();
+        var concreteTypes =
+                messageClasses.stream()
+                        .filter(type -> type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
+                        .toList();
+        var directSubtypes =
+                messageClasses.stream()
+                        .filter(MessageTypes::isOutermostClosedType)
+                        .flatMap(type -> modelSource.find(type).stream())
                         .toList();
         var hasSealedRoot =
-                directSubtypes.size() == 1 && directSubtypes.getFirst().type().isSealed();
+                directSubtypes.size() == 1
+                        && directSubtypes.getFirst().type().isSealed()
+                        && !directSubtypes.getFirst().type().isEnum()
+                        && modelSource.types().contains(directSubtypes.getFirst());
         return hasSealedRoot
                 ? new MessageTypes(
                         directSubtypes.getFirst().name(),
@@ -59,14 +71,27 @@ record MessageTypes(
                 .orElseThrow();
     }
 
-    private static void collectMessageTypes(Class<?> type, List<Class<?>> concreteTypes) {
-        if (Message.class.isAssignableFrom(type)
-                && !type.isInterface()
-                && !Modifier.isAbstract(type.getModifiers())) {
-            concreteTypes.add(type);
-        }
-        Arrays.stream(type.getDeclaredClasses())
-                .forEach(nestedClass -> collectMessageTypes(nestedClass, concreteTypes));
+    private static Stream<Class<?>> withNestedClasses(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type),
+                Arrays.stream(type.getDeclaredClasses()).flatMap(MessageTypes::withNestedClasses));
+    }
+
+    /// Returns whether the type can be a direct subtype of a sealed interface of all messages.
+    private static boolean isOutermostClosedType(Class<?> type) {
+        return (type.isSealed() || Modifier.isFinal(type.getModifiers()))
+                && Stream.concat(
+                                Arrays.stream(type.getInterfaces()),
+                                Stream.ofNullable(type.getSuperclass()))
+                        .noneMatch(parent ->
+                                parent.isSealed() && Message.class.isAssignableFrom(parent));
+    }
+
+    /// Returns the name of the generated root interface, by each of its direct subtypes.
+    Map<Symbol, String> addedSupertypes() {
+        return directSubtypes.stream()
+                .filter(this::extendsGeneratedRoot)
+                .collect(Collectors.toMap(Declared::symbol, _ -> rootInterfaceName));
     }
 
     boolean isEmpty() {

@@ -122,15 +122,20 @@ record ProjectLayout(
                                 .map(name -> name + "." + type.getSimpleName()));
     }
 
-    /// Returns the name of a model class relative to the project's package, or the simple name of
-    /// any other class.
+    /// Returns the name of a model class relative to the project's package, or the name by
+    /// which generated code refers to any other class.
     String relativeName(Class<?> type) {
         return qualifiedName(type)
                 .map(name -> name.substring(basePackage.length() + 1))
-                .orElseGet(() ->
-                        type.getPackageName().equals(Message.class.getPackageName())
-                                ? Role.supportClassName(type.getSimpleName(), modelSource, roles)
-                                : type.getSimpleName());
+                .orElseGet(() -> libraryTypeName(type));
+    }
+
+    private String libraryTypeName(Class<?> type) {
+        var name = type.getSimpleName();
+        if (type.getPackageName().equals(Message.class.getPackageName())) {
+            return Role.supportClassName(name, modelSource, roles);
+        }
+        return modelSource.type(name).isPresent() ? type.getCanonicalName() : name;
     }
 
     /// Returns the shortest name by which a file with imports can refer to the class.

@@ -213,7 +213,8 @@ public final class Projects {
     }
 
     private Project.Method locateMethod(String className, String path, ActionText action) {
-        var lines = textsByPath.getOrDefault(path, "").lines().toList();
+        var fileText = textsByPath.getOrDefault(path, "");
+        var lines = fileText.lines().toList();
         int signatureLineIndex = 0;
         while (!isSignatureLine(lines.get(signatureLineIndex), action)) {
             signatureLineIndex++;
@@ -222,19 +223,23 @@ public final class Projects {
         while (lines.get(firstLineIndex - 1).strip().startsWith("///")) {
             firstLineIndex--;
         }
-        var code = String.join("\n", lines.subList(signatureLineIndex, lines.size()));
+        var start =
+                lines.stream().limit(signatureLineIndex).mapToInt(line -> line.length() + 1).sum();
         // A verbatim action consists of a method and a record.
-        var end = endOfBlocks(code, action.rule().isEmpty() ? 1 : 2);
-        int lastLineIndex = signatureLineIndex + (int) code.substring(0, end).lines().count() - 1;
+        var end = endOfBlocks(fileText, start, action.rule().isEmpty() ? 1 : 2);
+        int lastLineIndex = (int) fileText.substring(0, end).lines().count() - 1;
         return new Project.Method(
                 className, action.name(), path, firstLineIndex + 1, lastLineIndex + 1);
     }
 
-    /// Returns the offset after the given number of top-level blocks.
-    private static int endOfBlocks(String code, int blockCount) {
+    /// Returns the offset after the given number of outermost blocks that follow `start`.
+    private static int endOfBlocks(String code, int start, int blockCount) {
         int depth = 0;
         int remainingBlocks = blockCount;
         for (var token : Tokens.significant(code)) {
+            if (token.begin() < start) {
+                continue;
+            }
             depth += token.is("{") ? 1 : 0;
             if (token.is("}") && --depth == 0 && --remainingBlocks == 0) {
                 return token.end();

@@ -54,7 +54,7 @@ record ServerMainFile(
                 layout.modelSource().types().stream()
                         .map(Declared::name)
                         .collect(Collectors.toSet());
-        return Names.pick(usedNames, name + "Server", name + "ServerMain");
+        return Names.pick(usedNames, name + "Server", name + "MainServer");
     }
 
     String classCode() {
@@ -95,7 +95,7 @@ record ServerMainFile(
 
     /// Returns the name of a runtime class, qualified if a model type has the same name.
     private String runtimeClassName(String simpleName) {
-        return layout.modelSource().type(simpleName).isPresent()
+        return layout.modelSource().isTopLevelName(simpleName)
                 ? RUNTIME_PACKAGE_PREFIX + simpleName
                 : simpleName;
     }

@@ -7,14 +7,12 @@ import com.github.javaparser.ast.body.CompactConstructorDeclaration;
 import com.github.javaparser.ast.body.ConstructorDeclaration;
 import com.github.javaparser.ast.comments.Comment;
 import com.github.javaparser.ast.expr.SimpleName;
-import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
-import dev.ironwright.protocols.generator.source.Symbols;
 import dev.ironwright.protocols.generator.steps.HostMembers;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.generator.steps.TypeNames;
@@ -53,9 +51,7 @@ record TypeDeclarationCopier(
                 topLevelSubtypes.isEmpty()
                         ? ""
                         : messageTypes.directSubtypes().stream()
-                                .map(packageLayout::qualifiedName)
-                                .map(name ->
-                                        name.substring(packageLayout.basePackage().length() + 1))
+                                .map(type -> packageLayout.relativeName(type.type()))
                                 .collect(Collectors.joining(", ", " permits ", ""));
         return "/// The messages of the protocol.\npublic sealed interface "
                 + withNestedSubtypes(
@@ -69,7 +65,8 @@ record TypeDeclarationCopier(
 
     /// Returns the declaration of a subtype, for nesting in its sealed interface.
     private String nestedDeclaration(Declared type) {
-        return docCommentText(type) + declarationSource(type);
+        var isSubclass = !type.type().isInterface() && type.type().getSuperclass().isSealed();
+        return docCommentText(type) + (isSubclass ? "static " : "") + declarationSource(type);
     }
 
     private static String docCommentText(Declared type) {
@@ -133,13 +130,7 @@ record TypeDeclarationCopier(
                             ? ""
                             : modifier.getKeyword().asString());
         }
-        var isMessageSupertype =
-                node instanceof ClassOrInterfaceType typeReference
-                        && Symbols.isApi(typeReference, "Message")
-                        && Nodes.same(typeReference.getParentNode().orElseThrow(), type.node());
-        return isMessageSupertype && messageTypes.extendsGeneratedRoot(type)
-                ? Optional.of(messageTypes.rootInterfaceName())
-                : typeNames.replace(node);
+        return Nodes.same(node, type.node()) ? Optional.empty() : typeNames.replace(node);
     }
 
     /// Returns whether `name` is the name in a constructor declaration of the given record.

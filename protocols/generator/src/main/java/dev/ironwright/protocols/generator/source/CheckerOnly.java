@@ -6,6 +6,7 @@ import com.github.javaparser.ast.body.ConstructorDeclaration;
 import com.github.javaparser.ast.body.FieldDeclaration;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.TypeDeclaration;
+import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the declarations that cannot be copied to a generated project, because they depend on
 /// the checker's part of the API, such as `Hosts`, or on a library that servers do not have.
@@ -60,9 +62,19 @@ public final class CheckerOnly {
                 .anyMatch(symbol -> cause(symbol).isPresent());
     }
 
+    /// Returns whether the symbol is an action that declares no message, and that only the
+    /// checker refers to.
     private static boolean isUnreferencedAction(Symbol symbol) {
         return symbol.isAction()
-                && symbol.references().stream()
+                && symbol.members().noneMatch(Symbol::isMessage)
+                && Stream.concat(
+                                Stream.of(symbol),
+                                symbol.members().filter(it -> it.isType() || it.isStatic()))
+                        .flatMap(member -> member.references().stream())
+                        .filter(reference ->
+                                Nodes.ancestors(reference, AnnotationExpr.class)
+                                        .findAny()
+                                        .isEmpty())
                         .allMatch(reference -> symbol.encloses(reference) || contains(reference));
     }
 

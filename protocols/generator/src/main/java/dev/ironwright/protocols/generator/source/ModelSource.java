@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -31,8 +32,8 @@ import java.util.stream.Stream;
 
 /// A model together with its parsed source files, whose names are resolved to [Symbols].
 ///
-/// @param homes the protocol class and its supertypes in the model
-/// @param types the types nested directly in `homes`, and the other top-level types
+/// @param homes the protocol class, its supertypes in the model, and the classes that enclose it
+/// @param types the types nested directly in `homes`, the other top-level types, and roles
 /// @param imports the imports of all files
 public record ModelSource(
         Model model, List<Declared> homes, List<Declared> types, List<ImportDeclaration> imports) {
@@ -60,18 +61,11 @@ public record ModelSource(
                                 topLevelTypes.add(new Declared(node, Text.containing(node), type)));
             }
         }
-        var protocolMatches =
+        var protocolClass =
                 topLevelTypes.stream()
-                        .map(topLevelType -> findDeclaration(topLevelType, model.type()))
-                        .flatMap(Optional::stream);
-        var source =
-                of(
-                        model,
-                        protocolMatches
-                                .findFirst()
-                                .orElseThrow(() -> missingSourceError(model, files)),
-                        topLevelTypes,
-                        imports);
+                        .flatMap(type -> findDeclaration(type, model.type()).stream())
+                        .findFirst()
+                        .orElseThrow(() -> missingSourceError(model, files));
         ResolvedSources.read(
                 model,
                 List.copyOf(units.keySet()),
@@ -83,41 +77,20 @@ public record ModelSource(
                                             tree, Objects.requireNonNull(units.get(file))));
                     return resolver;
                 });
+        var roles =
+                model.within(Map.of(), Optional.empty()).setup().roles().stream()
+                        .<Class<?>>map(role -> role.state())
+                        .toList();
+        var selection = new TypeSelection(protocolClass, topLevelTypes);
+        var source =
+                new ModelSource(
+                        model,
+                        selection.homes(),
+                        selection.movedTypes(roles),
+                        List.copyOf(imports));
         CheckerOnly.mark(source);
-        UniqueNames.assign(source);
+        UniqueNames.assign(source, roles);
         return source;
-    }
-
-    private static ModelSource of(
-            Model model,
-            Declared protocolClass,
-            List<Declared> topLevelTypes,
-            List<ImportDeclaration> imports) {
-        var otherTypes =
-                topLevelTypes.stream()
-                        .filter(topLevelType ->
-                                findDeclaration(topLevelType, model.type()).isEmpty())
-                        .toList();
-        var protocolTypes =
-                Stream.concat(
-                                Stream.of(protocolClass),
-                                otherTypes.stream()
-                                        .filter(topLevelType ->
-                                                isProtocolInterface(topLevelType.type(), model)))
-                        .toList();
-        var types =
-                Stream.concat(
-                                protocolTypes.stream()
-                                        .flatMap(protocolType -> nested(protocolType).stream()),
-                                otherTypes.stream()
-                                        .filter(topLevelType ->
-                                                !isProtocolInterface(topLevelType.type(), model)))
-                        .toList();
-        return new ModelSource(model, protocolTypes, types, List.copyOf(imports));
-    }
-
-    private static boolean isProtocolInterface(Class<?> type, Model model) {
-        return type.isAssignableFrom(model.type());
     }
 
     private static CompilationUnit parse(JavaParser parser, SourceFile file) {
@@ -153,7 +126,7 @@ public record ModelSource(
     }
 
     /// Searches a declaration and its nested types for the declaration of the class.
-    private static Optional<Declared> findDeclaration(Declared outerType, Class<?> type) {
+    static Optional<Declared> findDeclaration(Declared outerType, Class<?> type) {
         return outerType.type() == type
                 ? Optional.of(outerType)
                 : nested(outerType).stream()
@@ -204,6 +177,11 @@ public record ModelSource(
         return types.stream().filter(each -> each.symbol().equals(symbol)).findFirst();
     }
 
+    /// Returns whether generated code may declare a class of this name for one of the model's.
+    public boolean isTopLevelName(String name) {
+        return type(name).isPresent() || protocol().name().equals(name);
+    }
+
     /// The declaration of an action.
     public Declared action(ActionType action) {
         return find(action.record())
@@ -223,7 +201,7 @@ public record ModelSource(
         return homes.stream().anyMatch(protocolType -> Nodes.same(protocolType.node(), type));
     }
 
-    /// Returns whether the symbol is the protocol class or one of its supertypes in the model.
+    /// Returns whether the symbol is one of the [#homes].
     public boolean isHome(Symbol type) {
         return homes.stream().anyMatch(home -> home.symbol().equals(type));
     }

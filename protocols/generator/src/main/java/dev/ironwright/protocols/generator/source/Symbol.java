@@ -117,6 +117,11 @@ public final class Symbol {
         return supertypes.stream().anyMatch(type -> type.isApi("Action"));
     }
 
+    /// Returns whether this is the API's `Message` interface or one of the model's subtypes.
+    public boolean isMessage() {
+        return isApi("Message") || supertypes.stream().anyMatch(type -> type.isApi("Message"));
+    }
+
     /// Returns whether this symbol stands for the given class.
     public boolean is(Class<?> type) {
         return isType() && qualifiedName.equals(type.getCanonicalName());
@@ -129,6 +134,11 @@ public final class Symbol {
 
     public boolean isCanonicalConstructor() {
         return isCanonicalConstructor;
+    }
+
+    /// Returns whether this is a local variable, a parameter or a local class.
+    public boolean isLocal() {
+        return isLocalVariable() || isLocalType;
     }
 
     public boolean isLocalVariable() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,38 +24,41 @@ final class UniqueNames {
                     "Outcome",
                     "Saved",
                     "Wording",
-                    "OperatorView");
+                    "OperatorView",
+                    "HostId",
+                    "ByteReader",
+                    "ByteWriter",
+                    "MalformedMessageException");
 
     private UniqueNames() {}
 
-    static void assign(ModelSource model) {
-        renameTypes(model);
+    /// @param roles the state types of the hosts
+    static void assign(ModelSource model, List<Class<?>> roles) {
+        renameTypes(model, roles);
         renameSharedMembers(model);
     }
 
     /// A role keeps its name, because host identifiers contain it. Of other types, those that
     /// are least likely to be copied are renamed.
-    private static void renameTypes(ModelSource model) {
+    private static void renameTypes(ModelSource model, List<Class<?>> roles) {
         var usedNames = new HashSet<>(RESERVED_TYPE_NAMES);
         usedNames.add(model.protocol().name());
+        usedNames.add(model.protocol().name() + "Codec");
+        roles.forEach(role -> usedNames.add("Running" + role.getSimpleName()));
         var clashingTypes = new ArrayList<Symbol>();
         var types = new ArrayList<>(model.types());
         types.sort(
-                Comparator.comparing((Declared type) -> !isRole(type, model))
+                Comparator.comparing((Declared type) -> !roles.contains(type.type()))
                         .thenComparing(type -> CheckerOnly.cause(type.symbol()).isPresent())
                         .thenComparing(type -> type.symbol().isAction()));
         for (var type : types) {
-            if (!usedNames.add(type.name()) && !isRole(type, model)) {
+            if (!usedNames.add(type.name()) && !roles.contains(type.type())) {
                 clashingTypes.add(type.symbol());
             }
         }
         for (var type : clashingTypes) {
             rename(type, type.owner().map(Symbol::name).orElse("Other") + type.name(), usedNames);
         }
-    }
-
-    private static boolean isRole(Declared type, ModelSource model) {
-        return model.model().actions().stream().anyMatch(action -> action.state() == type.type());
     }
 
     private static void renameSharedMembers(ModelSource model) {

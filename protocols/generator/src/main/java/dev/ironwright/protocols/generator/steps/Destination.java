@@ -1,8 +1,12 @@
 package dev.ironwright.protocols.generator.steps;
 
+import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.BodyDeclaration;
+import com.github.javaparser.ast.body.ConstructorDeclaration;
 import com.github.javaparser.ast.body.TypeDeclaration;
 
+import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.Nodes;
@@ -85,7 +89,13 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
     private Stream<Symbol> enclosingTypes(Node node) {
         return Nodes.ancestors(node, TypeDeclaration.class)
                 .flatMap(type -> Symbols.of(type).stream())
-                .takeWhile(this::isCopiedWithItsMembers);
+                .takeWhile(type -> isCopiedWithItsMembers(type) && !isLeftBehind(type, node));
+    }
+
+    /// Returns whether the node is in a role's state type, which moves out of the given type.
+    private boolean isLeftBehind(Symbol type, Node node) {
+        return type.members()
+                .anyMatch(member -> member.encloses(node) && model.type(member).isPresent());
     }
 
     private boolean isCopiedWithItsMembers(Symbol type) {
@@ -98,5 +108,32 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
                         .anyMatch(each ->
                                 nestedCopy.equals(Optional.of(each))
                                         || HostMembers.has(role.get(), each));
+    }
+
+    /// Returns whether the modifier is `private` on a member that code in another generated file
+    /// may use.
+    boolean mustBeAccessible(Modifier modifier) {
+        if (modifier.getKeyword() != Modifier.Keyword.PRIVATE
+                || !(modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member)) {
+            return false;
+        }
+        var symbols =
+                member instanceof ConstructorDeclaration
+                        ? member.getParentNode().flatMap(Symbols::of).stream().toList()
+                        : Symbols.declaredBy(member);
+        return symbols.stream().anyMatch(this::isUsedInOtherFile);
+    }
+
+    private boolean isUsedInOtherFile(Symbol member) {
+        var type = member.withOwners().flatMap(each -> model.type(each).stream()).findFirst();
+        if (type.isEmpty()) {
+            return false;
+        }
+        var fileType = type.get().symbol();
+        // The codec refers to nested types, and hosts contain code from actions and `setup`.
+        return member.isType() && !member.equals(fileType)
+                || fileType.isAction() && role.isEmpty()
+                || member.references().stream()
+                        .anyMatch(it -> !fileType.encloses(it) || CheckerOnly.contains(it));
     }
 }

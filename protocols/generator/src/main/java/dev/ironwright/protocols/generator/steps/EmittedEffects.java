@@ -12,6 +12,7 @@ final class EmittedEffects {
     boolean replacesState;
     boolean appliesOutcome;
     boolean sendsPackets;
+    boolean callsActionRecord;
 
     void add(EmittedEffects otherEffects) {
         assignedFields.addAll(otherEffects.assignedFields);

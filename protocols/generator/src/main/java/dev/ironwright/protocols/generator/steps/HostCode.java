@@ -81,7 +81,7 @@ public record HostCode(
                             verbatimActionNames.contains(action.type().getSimpleName()));
             actions.add(actionText);
             emittedEffects.add(helperMethods.currentEffects());
-            if (actionText.rule().isEmpty()) {
+            if (!helperMethods.currentEffects().callsActionRecord) {
                 constants.addAll(copiedConstants(action, helperMethods));
             }
         }

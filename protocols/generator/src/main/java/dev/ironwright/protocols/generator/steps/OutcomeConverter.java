@@ -48,6 +48,7 @@ final class OutcomeConverter implements ReturnRewriter.ReturnConverter {
     @Override
     public List<String> toStatements(
             Expression returnedValue, BranchExit branchExit, ReturnRewriter returnRewriter) {
+        EvaluationOrder.requireIrrelevant(returnedValue);
         var resultExpression = toExpression(returnedValue);
         if (resultExpression.isPresent()) {
             return branchExit.statements(resultExpression.get());

@@ -92,7 +92,7 @@ public record Role(
     /// Returns the name of a support class, prefixed with `Host` if a model type would hide it.
     public static String supportClassName(String name, ModelSource model, List<Role> roles) {
         var isHidden =
-                model.type(name).isPresent()
+                model.isTopLevelName(name)
                         || roles.stream()
                                 .flatMap(role -> role.state().symbol().members())
                                 .anyMatch(member -> member.isType() && member.name().equals(name));

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.Parameter;
+import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.ConditionalExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.NameExpr;
@@ -10,6 +11,8 @@ import com.github.javaparser.ast.nodeTypes.NodeWithStatements;
 import com.github.javaparser.ast.nodeTypes.SwitchNode;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
 import com.github.javaparser.ast.stmt.IfStmt;
+import com.github.javaparser.ast.stmt.LocalClassDeclarationStmt;
+import com.github.javaparser.ast.stmt.LocalRecordDeclarationStmt;
 import com.github.javaparser.ast.stmt.ReturnStmt;
 import com.github.javaparser.ast.stmt.Statement;
 
@@ -102,8 +105,7 @@ final class SetupSlice {
 
     /// Returns the items on which the variables depend, in execution order.
     List<Item> itemsFor(Set<Symbol> symbols) {
-        var variables =
-                symbols.stream().filter(Symbol::isLocalVariable).collect(Collectors.toSet());
+        var variables = symbols.stream().filter(Symbol::isLocal).collect(Collectors.toSet());
         Set<Item> selectedItems = Collections.newSetFromMap(new IdentityHashMap<>());
         int previousCount;
         do {
@@ -112,7 +114,7 @@ final class SetupSlice {
                 if (isNeeded(item, variables) && selectedItems.add(item)) {
                     keptNodes(item.code())
                             .flatMap(node -> Symbols.of(node).stream())
-                            .filter(Symbol::isLocalVariable)
+                            .filter(Symbol::isLocal)
                             .forEach(variables::add);
                 }
             }
@@ -122,20 +124,25 @@ final class SetupSlice {
 
     private boolean isNeeded(Item item, Set<Symbol> variables) {
         return item instanceof Guard
-                || declaredVariables(item).stream().anyMatch(variables::contains)
+                || declaredSymbols(item).stream().anyMatch(variables::contains)
                 || mayModify(item, variables);
     }
 
     /// Returns whether any of the items may change a variable or its value after the declaration.
     static boolean hasSideEffects(List<Item> items) {
         return items.stream()
-                .anyMatch(item -> item instanceof Copied && declaredVariables(item).isEmpty());
+                .anyMatch(item -> item instanceof Copied && declaredSymbols(item).isEmpty());
     }
 
-    /// Returns the variables that the item declares for later code.
-    static List<Symbol> declaredVariables(Item item) {
+    /// Returns the variables or the class that the item declares for later code.
+    static List<Symbol> declaredSymbols(Item item) {
         if (item instanceof Binding binding) {
             return Symbols.of(binding.parameter()).stream().toList();
+        }
+        if (item.code() instanceof LocalRecordDeclarationStmt
+                || item.code() instanceof LocalClassDeclarationStmt) {
+            return item.code().findFirst(TypeDeclaration.class).flatMap(Symbols::of).stream()
+                    .toList();
         }
         return item.code() instanceof ExpressionStmt statement
                         && statement.getExpression() instanceof VariableDeclarationExpr declaration

@@ -150,7 +150,7 @@ final class StartBody implements Edits.Rule {
                 .ifPresent(it -> variableNames.put(it, names.bounds()));
         var inlinedBindings = inlinedCall.stream().flatMap(it -> it.bindings().stream());
         Stream.<Item>concat(possibleItems.stream(), inlinedBindings)
-                .flatMap(item -> SetupSlice.declaredVariables(item).stream())
+                .flatMap(item -> SetupSlice.declaredSymbols(item).stream())
                 .filter(variable -> !aliases.containsKey(variable))
                 .forEach(it ->
                         usedNames.add(
@@ -277,8 +277,7 @@ final class StartBody implements Edits.Rule {
         var variable =
                 selectsParameters(node)
                         ? SyntaxPatterns.qualifier(node).flatMap(Symbols::of)
-                        : Symbols.of(node)
-                                .filter(it -> node instanceof SimpleName && it.isLocalVariable());
+                        : Symbols.of(node).filter(it -> node instanceof SimpleName && it.isLocal());
         variable.map(this::original).ifPresent(emittedSymbols::add);
         return variable.map(this::original).map(variableNames::get);
     }

@@ -48,6 +48,7 @@ final class StateUpdateConverter {
     }
 
     FieldUpdates toFieldUpdates(Expression nextState) {
+        EvaluationOrder.requireIrrelevant(nextState);
         var stateExpression = SyntaxPatterns.stripParentheses(nextState);
         if (isCurrentState(stateExpression)) {
             return FieldUpdates.NONE;

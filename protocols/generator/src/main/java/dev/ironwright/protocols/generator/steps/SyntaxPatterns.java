@@ -78,8 +78,13 @@ final class SyntaxPatterns {
     static boolean isAssignment(Node node, Symbol variable) {
         return node instanceof AssignExpr assignment && Symbols.is(assignment.getTarget(), variable)
                 || node instanceof UnaryExpr unary
-                        && unary.getOperator().asString().length() == 2
+                        && isIncrement(unary)
                         && Symbols.is(unary.getExpression(), variable);
+    }
+
+    /// Returns whether the operator is `++` or `--`.
+    static boolean isIncrement(UnaryExpr expression) {
+        return List.of("++", "--").contains(expression.getOperator().asString());
     }
 
     static boolean isReassigned(Symbol variable) {

@@ -6,6 +6,7 @@ import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.CompactConstructorDeclaration;
 import com.github.javaparser.ast.body.ConstructorDeclaration;
 import com.github.javaparser.ast.body.MethodDeclaration;
+import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.expr.ClassExpr;
 import com.github.javaparser.ast.expr.FieldAccessExpr;
@@ -13,6 +14,7 @@ import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.SimpleName;
 import com.github.javaparser.ast.expr.ThisExpr;
 import com.github.javaparser.ast.stmt.SwitchEntry;
+import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
 import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
@@ -26,6 +28,7 @@ import dev.ironwright.protocols.generator.source.Text;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,37 +51,41 @@ public final class TypeNames implements Edits.Rule {
     private final List<Role> roles;
     private final Set<String> hostsUsingStateRecord;
     private final NameTable table;
-    private final Function<Declared, String> canonicalNames;
+    private final Placement placement;
     private final Destination destination;
 
     private TypeNames(
             List<Role> roles,
             Set<String> states,
             NameTable table,
-            Function<Declared, String> canonicalNames,
+            Placement placement,
             Destination destination) {
         this.model = destination.model();
         this.roles = roles;
         this.hostsUsingStateRecord = states;
         this.table = table;
-        this.canonicalNames = canonicalNames;
+        this.placement = placement;
         this.destination = destination;
     }
 
+    /// The positions of the model's types in the generated project.
+    ///
+    /// @param canonicalNames returns a type's canonical name
+    /// @param addedSupertypes the generated message interface, by each of its direct subtypes
+    public record Placement(
+            Function<Declared, String> canonicalNames, Map<Symbol, String> addedSupertypes) {}
+
     public static TypeNames of(ModelSource model, List<Role> roles) {
-        return of(model, roles, Declared::name);
+        return of(model, roles, new Placement(Declared::name, Map.of()));
     }
 
     /// Returns the mapping for code outside host classes.
-    ///
-    /// @param canonicalNames returns a type's canonical name in the generated project
-    public static TypeNames of(
-            ModelSource model, List<Role> roles, Function<Declared, String> canonicalNames) {
+    public static TypeNames of(ModelSource model, List<Role> roles, Placement placement) {
         return new TypeNames(
                 roles,
                 new TreeSet<>(),
                 new NameTable(model, roles),
-                canonicalNames,
+                placement,
                 new Destination(model, Optional.empty(), Optional.empty()));
     }
 
@@ -93,7 +100,7 @@ public final class TypeNames implements Edits.Rule {
     }
 
     private TypeNames at(Destination newDestination) {
-        return new TypeNames(roles, hostsUsingStateRecord, table, canonicalNames, newDestination);
+        return new TypeNames(roles, hostsUsingStateRecord, table, placement, newDestination);
     }
 
     ModelSource model() {
@@ -139,12 +146,46 @@ public final class TypeNames implements Edits.Rule {
                             ? Optional.empty()
                             : Optional.of("");
             case BodyDeclaration<?> member when isOmitted(member) -> Optional.of("");
-            case Modifier modifier when mustBeAccessible(modifier) -> Optional.of("");
+            case Modifier modifier when destination.mustBeAccessible(modifier) -> Optional.of("");
             case ThisExpr self when isProtocol(self) -> Optional.of(model.protocol().name());
             case MethodReferenceExpr reference -> rewriteMethodReference(reference);
             case SimpleName name -> rewriteName(name);
+            case ClassOrInterfaceType type when addedSupertype(type).isPresent() ->
+                    addedSupertype(type).map(root -> withMessageRoot(type, root));
             default -> isOmittedQualifier(node) ? Optional.of("") : Optional.empty();
         };
+    }
+
+    /// Returns the generated message interface, if it belongs at this place in a list of
+    /// supertypes.
+    private Optional<String> addedSupertype(ClassOrInterfaceType type) {
+        return type.getParentNode()
+                .filter(parent ->
+                        parent instanceof TypeDeclaration
+                                && parent.getChildNodes().stream()
+                                        .filter(it ->
+                                                it instanceof ClassOrInterfaceType
+                                                        && Symbols.of(it)
+                                                                .filter(Symbol::isMessage)
+                                                                .isPresent())
+                                        .limit(1)
+                                        .anyMatch(it -> Nodes.same(it, type)))
+                .flatMap(Symbols::of)
+                .map(placement.addedSupertypes()::get);
+    }
+
+    private String withMessageRoot(ClassOrInterfaceType supertype, String root) {
+        return Symbols.isApi(supertype, "Message")
+                ? root
+                : root
+                        + ", "
+                        + Edits.apply(
+                                Text.containing(supertype),
+                                supertype,
+                                node ->
+                                        Nodes.same(node, supertype)
+                                                ? Optional.empty()
+                                                : replace(node));
     }
 
     /// Returns whether the member is dropped from the copy of its type.
@@ -152,34 +193,8 @@ public final class TypeNames implements Edits.Rule {
         var type = member.getParentNode().flatMap(Symbols::of);
         return type.filter(it -> !model.isHome(it)).isPresent()
                 && !Symbols.is(member, destination.nestedCopy())
-                && CheckerOnly.isOmitted(member);
-    }
-
-    /// Returns whether the modifier is `private` on a member that code in another generated file
-    /// may use.
-    private boolean mustBeAccessible(Modifier modifier) {
-        if (modifier.getKeyword() != Modifier.Keyword.PRIVATE
-                || !(modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member)) {
-            return false;
-        }
-        var symbols =
-                member instanceof ConstructorDeclaration
-                        ? member.getParentNode().flatMap(Symbols::of).stream().toList()
-                        : Symbols.declaredBy(member);
-        return symbols.stream().anyMatch(this::isUsedInOtherFile);
-    }
-
-    private boolean isUsedInOtherFile(Symbol member) {
-        var type = member.withOwners().flatMap(each -> model.type(each).stream()).findFirst();
-        if (type.isEmpty()) {
-            return false;
-        }
-        var fileType = type.get().symbol();
-        // The codec refers to nested types, and hosts contain code from actions and `setup`.
-        return member.isType() && !member.equals(fileType)
-                || fileType.isAction() && destination.role().isEmpty()
-                || member.references().stream()
-                        .anyMatch(it -> !fileType.encloses(it) || CheckerOnly.contains(it));
+                && (CheckerOnly.isOmitted(member)
+                        || Symbols.of(member).flatMap(model::type).isPresent());
     }
 
     /// Returns whether `this` is the protocol object, whose members all become static.
@@ -362,7 +377,7 @@ public final class TypeNames implements Edits.Rule {
 
     private String movedTypeName(Declared type, Node location) {
         return destination.hides(type.symbol(), location)
-                ? canonicalNames.apply(type)
+                ? placement.canonicalNames().apply(type)
                 : type.name();
     }
 

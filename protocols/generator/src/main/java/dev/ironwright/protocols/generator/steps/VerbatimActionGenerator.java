@@ -27,7 +27,7 @@ import java.util.Set;
 /// Copies an action record into the host and generates a method that applies its outcome. This
 /// fallback works for every action, but is less readable than a rewritten method.
 ///
-/// @param stepMethod empty if the action inherits its `stepMethod` method
+/// @param stepMethod empty if the action inherits its `step` method
 record VerbatimActionGenerator(
         HelperMethodRegistry helperMethods,
         Declared action,
@@ -38,6 +38,9 @@ record VerbatimActionGenerator(
     ActionText generate(String methodName) {
         helperMethods.beginMethodEffects();
         helperMethods.requirePerformMethod();
+        helperMethods.currentEffects().callsActionRecord = true;
+        // If other code uses the record too, it must have only one copy.
+        var isNestedInHost = CheckerOnly.isOmitted(action.node());
         var scope =
                 new MethodScope(
                         action,
@@ -51,8 +54,7 @@ record VerbatimActionGenerator(
         var choiceParameters = new ChoiceParameters(helperMethods);
         var choiceParameterName =
                 choiceParameters.parameterName(
-                        action,
-                        stepMethod.<Node>map(parameterName -> parameterName).orElse(action.node()));
+                        action, stepMethod.<Node>map(method -> method).orElse(action.node()));
         var parameters = parameterDeclarations();
         choiceParameterName.ifPresent(parameterName ->
                 parameters.add(choiceParameters.choiceTypeName() + " " + parameterName));
@@ -69,7 +71,9 @@ record VerbatimActionGenerator(
                                 helperMethods.typeNames().runtime("Step"),
                                 signature,
                                 unusedName("rule"),
-                                action.name(),
+                                isNestedInHost
+                                        ? action.name()
+                                        : helperMethods.typeNames().nameOf(action, action.node()),
                                 String.join(", ", components(scope)),
                                 unusedName("rule"),
                                 stateSnapshot,
@@ -81,7 +85,7 @@ record VerbatimActionGenerator(
                 methodName,
                 signature,
                 methodSource,
-                copiedRecordSource(methodName));
+                isNestedInHost ? copiedRecordSource(methodName) : "");
     }
 
     private List<String> parameterNames() {
@@ -136,7 +140,7 @@ record VerbatimActionGenerator(
         return "%s<%s>".formatted(types.runtime(container), message);
     }
 
-    /// Returns the packet or inbox argument of `stepMethod`, followed by a comma, or "" if it has
+    /// Returns the packet or inbox argument of `step`, followed by a comma, or "" if it has
     /// none.
     private String inputArgument() {
         var filter =
@@ -191,11 +195,10 @@ record VerbatimActionGenerator(
         };
     }
 
-    /// Returns whether the type is the API interface through which alone the action is used.
+    /// Returns whether the type is the API interface that the action implements.
     private boolean becomesRule(ClassOrInterfaceType type) {
         return Nodes.same(type.getParentNode().orElseThrow(), action.node())
                 && SupportTypes.ACTIONS.stream().anyMatch(name -> Symbols.isApi(type, name))
-                && stepMethod.isPresent()
-                && CheckerOnly.isOmitted(action.node());
+                && stepMethod.isPresent();
     }
 }

@@ -85,7 +85,7 @@ public final class Received<M extends Message> {
     }
 
     /// The packets with such a message, ordered by source as in the model.
-    public <T extends M> Inbox<T> inbox(Class<T> type) {
+    public <T extends Message> Inbox<T> inbox(Class<T> type) {
         var packets = new ArrayList<Packet<T>>();
         for (var packet : ofType.computeIfAbsent(type, this::find)) {
             packets.add(

@@ -6,8 +6,12 @@ import com.github.javaparser.JavaToken;
 import com.github.javaparser.SimpleCharStream;
 import com.github.javaparser.StringProvider;
 import com.github.javaparser.TokenTypes;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +22,19 @@ import java.util.regex.Pattern;
 /// Splits Java text into tokens with JavaParser's lexer, so that the contents of comments and
 /// literals are never mistaken for code. The text may be any sequence of whole tokens.
 public final class Tokens {
+
+    private static final Pattern INDENTATION = Pattern.compile("\n +");
+
+    /// Recent results. Several passes read the same classes, and all projects share the support
+    /// classes.
+    private static final LoadingCache<String, List<Token>> TOKENS_BY_CODE =
+            CacheBuilder.newBuilder()
+                    .maximumSize(256)
+                    .softValues()
+                    .build(CacheLoader.from(Tokens::tokenize));
+
+    /// The length below which text is not worth caching.
+    private static final int MIN_CACHED_LENGTH = 500;
 
     private Tokens() {}
 
@@ -46,6 +63,12 @@ public final class Tokens {
 
     /// Returns all tokens, including comments and whitespace.
     public static List<Token> all(String code) {
+        return code.length() < MIN_CACHED_LENGTH
+                ? tokenize(code)
+                : TOKENS_BY_CODE.getUnchecked(code);
+    }
+
+    private static List<Token> tokenize(String code) {
         var lexer =
                 new GeneratedJavaParserTokenManager(new SimpleCharStream(new StringProvider(code)));
         var tokens = new ArrayList<Token>();
@@ -58,7 +81,7 @@ public final class Tokens {
             }
             precedingTokens.reversed().forEach(each -> append(each, tokens));
             if (token.kind == GeneratedJavaParserConstants.EOF) {
-                return tokens;
+                return Collections.unmodifiableList(tokens);
             }
             append(token, tokens);
         }
@@ -80,7 +103,8 @@ public final class Tokens {
     public static Set<String> unqualifiedNames(String code) {
         var names = new HashSet<String>();
         var followsDot = false;
-        for (var token : significant(code)) {
+        // The lexer makes a token of each space, so the indentation is dropped first.
+        for (var token : significant(INDENTATION.matcher(code).replaceAll("\n"))) {
             if (token.isWord() && !followsDot) {
                 names.add(token.text());
             }
@@ -104,9 +128,12 @@ public final class Tokens {
         return maskedCode.toString();
     }
 
-    /// Replaces each match of the pattern in the [#masked] code.
+    /// Replaces each match of the pattern that lies outside comments and literals.
     public static String replaceAll(
             String code, Pattern pattern, Function<MatchResult, String> replacer) {
+        if (!pattern.matcher(code).find()) {
+            return code;
+        }
         var result = new StringBuilder();
         int position = 0;
         for (var match : pattern.matcher(masked(code)).results().toList()) {
