@@ -5,7 +5,8 @@ public enum Optimizations {
     /// Each optimization starts when the search is large enough to benefit from it.
     ON,
 
-    /// Every step and every claim is evaluated in every state. Use it to confirm a verdict.
+    /// Every step and every claim is evaluated in every state, and equal values that differ in
+    /// any way are separate states. Use it to confirm a verdict.
     OFF,
 
     /// All thresholds are at their minimum, so that small models exercise the optimized
@@ -16,7 +17,9 @@ public enum Optimizations {
     /// Like `EAGER`, and evaluates steps directly wherever that is possible.
     DIRECT,
     /// Like `EAGER`, and keeps switching between the tables and direct evaluation.
-    SWITCHING;
+    SWITCHING,
+    /// Like `OFF`, but merges the same equal values as `ON`, so the state counts must agree.
+    UNCACHED;
 
     /// Returns true if the thresholds are at their minimum.
     public boolean isEager() {
@@ -25,14 +28,14 @@ public enum Optimizations {
 
     /// Returns true if cached results and shortcuts may be used.
     public boolean enabled() {
-        return this != OFF;
+        return this != OFF && this != UNCACHED;
     }
 
     /// Returns the size at which an optimization starts in this mode.
     public int threshold(int defaultValue, int minimum) {
         return switch (this) {
             case ON, TABLES -> defaultValue;
-            case OFF -> Integer.MAX_VALUE;
+            case OFF, UNCACHED -> Integer.MAX_VALUE;
             case EAGER, DIRECT, SWITCHING -> minimum;
         };
     }

@@ -1,7 +1,6 @@
 package dev.ironwright.explorer.direct;
 
 import dev.ironwright.explorer.Optimizations;
-import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.FastValueHasher;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.StableHash;
@@ -97,7 +96,7 @@ public final class SlotInterningPolicy {
     public SlotInterningPolicy(Tables transitionTables, boolean allowsUninternedSlots) {
         this.transitionTables = transitionTables;
         optimizationMode = transitionTables.optimizations();
-        valueHasher = new FastValueHasher(StateEquivalence.of(transitionTables.instance().model()));
+        valueHasher = new FastValueHasher(transitionTables.equivalence());
         slotStatistics =
                 IntStream.rangeClosed(0, transitionTables.sharedSlot())
                         .mapToObj(i ->

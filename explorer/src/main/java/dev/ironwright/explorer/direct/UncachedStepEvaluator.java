@@ -84,7 +84,7 @@ public final class UncachedStepEvaluator {
 
         deliveryRemovesPacket = transitionTables.instance().setup().network().consumes();
         initialGhost = transitionTables.instance().setup().ghost().orElse(null);
-        equivalence = StateEquivalence.of(transitionTables.instance().model());
+        equivalence = transitionTables.equivalence();
     }
 
     /// Returns the moves that [#evaluateActions] has collected since the last call.
@@ -96,7 +96,7 @@ public final class UncachedStepEvaluator {
     ///
     /// @param actingHost the index of the acting host, or -1
     /// @throws dev.ironwright.protocols.model.MistakeException if an action fails
-    /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a
+    /// @throws dev.ironwright.explorer.ids.FastValueHasher.UnhashableValueException if a value for a
     ///   direct slot is not plain
     /// @throws MalformedOutcomeException if an outcome is not valid for its action
     public void evaluateActions(StepInput input, int actingHost, int[] stateVector) {

@@ -1,6 +1,5 @@
 package dev.ironwright.explorer.direct;
 
-import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.FastValueHasher;
 import dev.ironwright.explorer.ids.FastValueHasher.RecordComponentCache;
 import dev.ironwright.explorer.ids.FastValueHasher.UnhashableValueException;
@@ -52,7 +51,7 @@ public final class UninternedSlotValues implements SlotValues {
         this.transitionTables = transitionTables;
         this.interningPolicy = interningPolicy;
         this.uninternedSlots = uninternedSlots;
-        valueHasher = new FastValueHasher(StateEquivalence.of(transitionTables.instance().model()));
+        valueHasher = new FastValueHasher(transitionTables.equivalence());
         currentComponentsBySlot = new RecordComponentCache[transitionTables.ghostSlot() + 1];
         recentIdsBySlot = new RecentIdCache[currentComponentsBySlot.length];
         Arrays.setAll(recentIdsBySlot, _ -> new RecentIdCache());

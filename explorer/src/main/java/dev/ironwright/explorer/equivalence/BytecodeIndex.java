@@ -2,112 +2,52 @@ package dev.ironwright.explorer.equivalence;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.explorer.equivalence.MethodBody.Site;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 
-import org.jspecify.annotations.Nullable;
-
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.Instruction;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
-import java.lang.classfile.attribute.SignatureAttribute;
-import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.LoadInstruction;
-import java.lang.classfile.instruction.LocalVariable;
-import java.lang.classfile.instruction.ReturnInstruction;
-import java.lang.classfile.instruction.StoreInstruction;
-import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.DirectMethodHandleDesc;
-import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
-/// The bytecode that a model can reach, indexed by the fields and methods that it uses.
+/// The bytecode that a model can reach, indexed by the fields and methods that it uses. Not
+/// thread-safe.
 ///
-/// Methods are matched by name and descriptor, which includes every override.
+/// Instance methods are matched by name and descriptor, which includes every override. Pictures
+/// cannot affect a verdict, and [TextConversions] accounts for `toString`, so both are omitted.
 final class BytecodeIndex {
 
-    private static final Pattern COLLECTION_TYPE_NAMES =
-            Pattern.compile(".*(Set|Map|Collection|Iterable|Multiset|Multimap|Table)");
-
-    private static final Pattern MUTATOR_METHOD_NAMES =
-            Pattern.compile(
-                    "(add|put|remove|poll|offer|compute|getAnd|compareAnd).*|.*AndGet|set|merge|push|pop|append|next");
-
-    /// A method and its bytecode instructions.
-    record MethodBody(MethodModel method, List<CodeElement> instructions) {
-        boolean isStatic() {
-            return method.flags().has(AccessFlag.STATIC);
-        }
-
-        String signature() {
-            return method.methodName().stringValue() + method.methodType().stringValue();
-        }
-    }
-
-    /// The location of one bytecode instruction in a method.
-    record InstructionSite(MethodBody body, int instructionIndex) {
-        CodeElement codeElement() {
-            return body.instructions.get(instructionIndex);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof InstructionSite site
-                    && instructionIndex == site.instructionIndex
-                    && body.method.equals(site.body.method);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * body.method.hashCode() + instructionIndex;
-        }
-    }
-
+    private final ModelClassIndex classIndex;
     private final Map<String, ClassModel> classesByName = new HashMap<>();
     private final ListMultimap<String, MethodBody> methodsBySignature = ArrayListMultimap.create();
-    private final ListMultimap<String, InstructionSite> callSitesBySignature =
-            ArrayListMultimap.create();
-    private final ListMultimap<String, InstructionSite> fieldReadSites = ArrayListMultimap.create();
-    private final List<InstructionSite> collectionReceivingSites = new ArrayList<>();
+    private final ListMultimap<String, Call> callSitesBySignature = ArrayListMultimap.create();
+    private final ListMultimap<ClassDesc, Call> functions = ArrayListMultimap.create();
+    private final ListMultimap<String, Site> fieldReadSites = ArrayListMultimap.create();
+    private final List<Site> instructions = new ArrayList<>();
 
     /// @param rootClassNames the internal names of the model's entry points
     BytecodeIndex(Class<?> protocolClass, Set<String> rootClassNames) {
-        new ModelClassIndex(protocolClass).reachableFrom(rootClassNames).forEach(this::indexClass);
-    }
-
-    static boolean isCollection(ClassDesc type) {
-        return type.isClassOrInterface()
-                && ModelClassIndex.isKnownLibrary(ClassFiles.internalName(type))
-                && COLLECTION_TYPE_NAMES.matcher(type.displayName()).matches();
-    }
-
-    /// Returns the method behind a lambda or method reference, and null for other call sites.
-    static @Nullable DirectMethodHandleDesc lambdaTarget(InvokeDynamicInstruction call) {
-        return call.bootstrapMethod().owner().displayName().equals("LambdaMetafactory")
-                ? (DirectMethodHandleDesc) call.bootstrapArgs().get(1)
-                : null;
-    }
-
-    /// Returns the type of a lambda or method reference, without the captured values.
-    static MethodTypeDesc functionType(InvokeDynamicInstruction call) {
-        return (MethodTypeDesc) call.bootstrapArgs().get(2);
+        classIndex = new ModelClassIndex(protocolClass);
+        classIndex.reachableFrom(rootClassNames).forEach(this::indexClass);
     }
 
     private void indexClass(ClassModel type) {
@@ -118,37 +58,27 @@ final class BytecodeIndex {
             return;
         }
         for (var method : type.methods()) {
-            if (!method.methodName().equalsString("toString")) {
-                method.code()
-                        .ifPresent(code -> indexMethod(new MethodBody(method, code.elementList())));
+            boolean isToString =
+                    method.methodName().equalsString("toString")
+                            && method.methodTypeSymbol().parameterCount() == 0;
+            if (!isToString && method.code().isPresent()) {
+                add(new MethodBody(method));
             }
         }
     }
 
-    private void indexMethod(MethodBody body) {
+    private void add(MethodBody body) {
         methodsBySignature.put(body.signature(), body);
-        for (int i = 0; i < body.instructions.size(); i++) {
-            var site = new InstructionSite(body, i);
-            switch (site.codeElement()) {
-                case FieldInstruction it
-                        when it.opcode() == Opcode.GETFIELD || it.opcode() == Opcode.GETSTATIC ->
-                        fieldReadSites.put(it.name().stringValue() + it.type().stringValue(), site);
-                case InvokeInstruction it ->
-                        callSitesBySignature.put(
-                                it.name().stringValue() + it.type().stringValue(), site);
-                case TypeCheckInstruction it
-                        when it.opcode() == Opcode.CHECKCAST
-                                && isCollection(it.type().asSymbol()) ->
-                        collectionReceivingSites.add(site);
-                case InvokeDynamicInstruction it -> {
-                    var lambdaTarget = lambdaTarget(it);
-                    if (lambdaTarget != null) {
-                        callSitesBySignature.put(
-                                lambdaTarget.methodName() + lambdaTarget.lookupDescriptor(), site);
-                        collectionReceivingSites.add(site);
-                    }
+        for (var site : body.instructions()) {
+            instructions.add(site);
+            var call = Call.at(site);
+            if (call != null) {
+                callSitesBySignature.put(call.signature(), call);
+                if (call.isDeferred()) {
+                    functions.put(call.captureType().returnType(), call);
                 }
-                default -> {}
+            } else if (site.is(Opcode.GETFIELD) && site.element() instanceof FieldInstruction it) {
+                fieldReadSites.put(it.name().stringValue() + it.type().stringValue(), site);
             }
         }
     }
@@ -166,165 +96,111 @@ final class BytecodeIndex {
                 .toList();
     }
 
-    /// Returns true if a lambda or method reference may modify something that it captures.
-    boolean mayMutateCaptures(InvokeDynamicInstruction lambda) {
-        var lambdaTarget = lambdaTarget(lambda);
-        return lambdaTarget != null
-                && lambda.typeSymbol().parameterCount() > 0
-                && mayMutateState(
-                        ClassFiles.internalName(lambdaTarget.owner()),
-                        lambdaTarget.methodName(),
-                        lambdaTarget.lookupDescriptor());
+    boolean contains(Class<?> type) {
+        return classesByName.containsKey(ClassFiles.internalName(type));
     }
 
-    private boolean mayMutateState(String ownerClassName, String methodName, String descriptor) {
-        if (ModelClassIndex.isKnownLibrary(ownerClassName)) {
-            return MUTATOR_METHOD_NAMES.matcher(methodName).matches();
+    /// Returns the model's classes that are subtypes of a type, including the type itself.
+    List<Class<?>> subtypes(Class<?> type) {
+        return classesByName.keySet().stream()
+                .flatMap(name -> classIndex.load(name).stream())
+                .filter(type::isAssignableFrom)
+                .toList();
+    }
+
+    /// Loads a class without initializing it. All primitive types become `int`, and missing
+    /// classes `Object`.
+    Class<?> load(ClassDesc type) {
+        if (type.isClassOrInterface()) {
+            return classIndex.load(ClassFiles.internalName(type)).orElse(Object.class);
         }
-        return possibleCallTargets(ownerClassName, methodName + descriptor).stream()
-                .anyMatch(body ->
-                        hasArrayParameter(body)
-                                || body.instructions.stream()
-                                        .anyMatch(BytecodeIndex::isMutatingInstruction));
+        return type.isArray() ? load(type.componentType()).arrayType() : int.class;
     }
 
-    private static boolean isMutatingInstruction(CodeElement element) {
-        return element instanceof InvokeInstruction call
-                        && ModelClassIndex.isKnownLibrary(call.owner().asInternalName())
-                        && MUTATOR_METHOD_NAMES.matcher(call.name().stringValue()).matches()
-                || element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD;
-    }
-
-    private static boolean hasArrayParameter(MethodBody body) {
-        return body.method.methodTypeSymbol().parameterList().stream().anyMatch(ClassDesc::isArray);
-    }
-
-    /// Returns true if the model converts a class, or one that contains it, to text.
-    boolean isConvertedToString(Class<?> type) {
-        return isSelfOrContainerPrinted(ClassFiles.internalName(type), new HashSet<>());
-    }
-
-    private boolean isSelfOrContainerPrinted(String internalName, Set<String> visitedTypes) {
-        return visitedTypes.add(internalName)
-                && (isPrintedDirectly(ClassDesc.ofInternalName(internalName))
-                        || classesByName.entrySet().stream()
-                                .anyMatch(it ->
-                                        hasFieldOfType(it.getValue(), internalName)
-                                                && isSelfOrContainerPrinted(
-                                                        it.getKey(), visitedTypes)));
-    }
-
-    private static boolean hasFieldOfType(ClassModel ownerClass, String fieldTypeName) {
-        return ownerClass.fields().stream()
-                .filter(field -> !field.flags().has(AccessFlag.STATIC))
-                .map(field ->
-                        field.findAttribute(Attributes.signature())
-                                .map(SignatureAttribute::signature)
-                                .orElse(field.fieldType())
-                                .stringValue())
-                .anyMatch(it ->
-                        it.contains("L" + fieldTypeName + ";")
-                                || it.contains("L" + fieldTypeName + "<"));
-    }
-
-    private boolean isPrintedDirectly(ClassDesc classDescriptor) {
-        return callSitesBySignature.get("valueOf(Ljava/lang/Object;)Ljava/lang/String;").stream()
-                        .anyMatch(site ->
-                                lastOperandHasType(site, classDescriptor)
-                                        && !isOnlyDiagnosticText(site))
-                || callSitesBySignature.get("toString()Ljava/lang/String;").stream()
-                        .anyMatch(site ->
-                                switch (site.codeElement()) {
-                                    case InvokeInstruction call ->
-                                            call.owner().asSymbol().equals(classDescriptor);
-                                    case InvokeDynamicInstruction lambda ->
-                                            functionType(lambda)
-                                                    .parameterList()
-                                                    .contains(classDescriptor);
-                                    default -> false;
-                                });
-    }
-
-    /// Returns true if the last operand of an instruction is declared with this type.
-    private static boolean lastOperandHasType(InstructionSite site, ClassDesc type) {
-        return site.body.instructions.subList(0, site.instructionIndex).reversed().stream()
-                .filter(Instruction.class::isInstance)
-                .limit(1)
-                .anyMatch(precedingInstruction ->
-                        switch (precedingInstruction) {
-                            case FieldInstruction field -> field.typeSymbol().equals(type);
-                            case InvokeInstruction call ->
-                                    call.typeSymbol().returnType().equals(type);
-                            case LoadInstruction load ->
-                                    site.body.instructions.stream()
-                                            .anyMatch(it ->
-                                                    it instanceof LocalVariable local
-                                                            && local.slot() == load.slot()
-                                                            && local.typeSymbol().equals(type));
-                            default -> false;
-                        });
-    }
-
-    /// Returns true if the string built at this bytecode location is only a message: either it
-    /// is passed to `skip` to explain why an action is disabled, or it goes into a thrown
-    /// exception.
-    private static boolean isOnlyDiagnosticText(InstructionSite site) {
-        for (var laterElement :
-                site.body.instructions.subList(
-                        site.instructionIndex, site.body.instructions.size())) {
-            if (laterElement instanceof ThrowInstruction
-                    || laterElement instanceof InvokeInstruction call
-                            && call.name().equalsString("skip")) {
-                return true;
-            }
-            if (laterElement instanceof StoreInstruction
-                    || laterElement instanceof BranchInstruction
-                    || laterElement instanceof ReturnInstruction) {
-                return false;
-            }
+    /// Returns the erased static type of a value that is used as an object.
+    Class<?> typeOf(Site value) {
+        if (value.index() < 0) {
+            return load(value.body().type().parameterType(-1 - value.index()));
         }
-        return false;
+        return switch (value.element()) {
+            case FieldInstruction field -> load(field.typeSymbol());
+            case InvokeInstruction call -> load(call.typeSymbol().returnType());
+            case InvokeDynamicInstruction call -> load(call.typeSymbol().returnType());
+            case TypeCheckInstruction cast -> load(cast.type().asSymbol());
+            case NewObjectInstruction creation -> load(creation.className().asSymbol());
+            case ConstantInstruction _ -> String.class;
+            case LabelTarget _ -> Throwable.class;
+            case NewPrimitiveArrayInstruction _ -> int[].class;
+            default -> createsArray(value) ? Object[].class : Object.class;
+        };
     }
 
-    boolean containsClass(String className) {
-        return classesByName.containsKey(className);
+    static boolean createsArray(Site value) {
+        return value.is(Opcode.ANEWARRAY)
+                || value.is(Opcode.NEWARRAY)
+                || value.is(Opcode.MULTIANEWARRAY);
     }
 
-    boolean isInterface(String className) {
-        var type = classesByName.get(className);
-        return type != null && type.flags().has(AccessFlag.INTERFACE);
-    }
-
-    /// Returns the methods that a call can run; none if the owner is a library class.
-    List<MethodBody> possibleCallTargets(String ownerClassName, String signature) {
-        if (!containsClass(ownerClassName)) {
+    /// Returns the model's methods that a call can run; none for a call of a library method.
+    List<MethodBody> callees(Call call) {
+        if (!call.owner().isClassOrInterface()
+                || !classesByName.containsKey(ClassFiles.internalName(call.owner()))) {
             return List.of();
         }
-        var bodies = methodsBySignature.get(signature);
-        return signature.startsWith("<init>") || signature.startsWith("lambda$")
-                ? bodies.stream()
-                        .filter(body ->
-                                body.method
-                                        .parent()
-                                        .orElseThrow()
-                                        .thisClass()
-                                        .asInternalName()
-                                        .equals(ownerClassName))
-                        .toList()
-                : bodies;
+        return methodsBySignature.get(call.signature()).stream()
+                .filter(body ->
+                        isVirtual(body)
+                                || load(ClassDesc.ofInternalName(body.owner()))
+                                        .isAssignableFrom(load(call.owner())))
+                .toList();
     }
 
-    /// Returns the calls of a method and the references to it.
-    List<InstructionSite> callSitesOf(MethodBody body) {
-        return callSitesBySignature.get(body.signature());
+    private static boolean isVirtual(MethodBody body) {
+        return !body.has(AccessFlag.STATIC)
+                && !body.has(AccessFlag.PRIVATE)
+                && !body.name().equals("<init>");
     }
 
-    List<InstructionSite> fieldReadSites(String fieldName, String descriptor) {
+    /// Returns the model's calls of a method and its references to the method.
+    List<Call> callers(MethodBody body) {
+        return callSitesBySignature.get(body.signature()).stream()
+                .filter(call -> callees(call).contains(body))
+                .toList();
+    }
+
+    /// Returns true if the checker or a library can call a method through a supertype.
+    boolean overridesLibraryMethod(MethodBody body) {
+        return isVirtual(body)
+                && TypeToken.of(load(ClassDesc.ofInternalName(body.owner())))
+                        .getTypes()
+                        .rawTypes()
+                        .stream()
+                        .filter(type -> !contains(type))
+                        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+                        .anyMatch(method ->
+                                method.getName().equals(body.name())
+                                        && !Modifier.isStatic(method.getModifiers())
+                                        && method.getParameterCount()
+                                                == body.type().parameterCount() - 1);
+    }
+
+    /// Returns the lambdas and method references that implement an interface.
+    List<Call> functions(Class<?> type) {
+        return functions.keySet().stream()
+                .filter(it -> type.isAssignableFrom(load(it)))
+                .flatMap(it -> functions.get(it).stream())
+                .toList();
+    }
+
+    List<Call> calls(String signature) {
+        return callSitesBySignature.get(signature);
+    }
+
+    List<Site> fieldReadSites(String fieldName, String descriptor) {
         return fieldReadSites.get(fieldName + descriptor);
     }
 
-    /// Returns the casts and functions that can receive a collection from generic code.
-    List<InstructionSite> collectionReceivingSites() {
-        return collectionReceivingSites;
+    List<Site> instructions() {
+        return instructions;
     }
 }

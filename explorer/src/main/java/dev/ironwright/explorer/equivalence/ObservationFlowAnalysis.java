@@ -1,339 +1,200 @@
 package dev.ironwright.explorer.equivalence;
 
-import dev.ironwright.explorer.equivalence.BytecodeIndex.InstructionSite;
-import dev.ironwright.explorer.equivalence.BytecodeIndex.MethodBody;
-import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.internal.bytecode.StackEffect;
+import dev.ironwright.explorer.equivalence.Difference.Elements;
+import dev.ironwright.explorer.equivalence.Difference.Kind;
+import dev.ironwright.explorer.equivalence.MethodBody.Operand;
+import dev.ironwright.explorer.equivalence.MethodBody.Site;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.classfile.Instruction;
-import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
-import java.lang.classfile.TypeKind;
-import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConvertInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeDynamicInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.LabelTarget;
-import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
-import java.lang.classfile.instruction.StoreInstruction;
-import java.lang.classfile.instruction.ThrowInstruction;
-import java.lang.classfile.instruction.TypeCheckInstruction;
-import java.lang.constant.ClassDesc;
-import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/// A data-flow analysis of a model's bytecode that decides whether the model can observe an
-/// [HiddenProperty] of a field, such as its iteration order. Unknown uses conservatively count as
-/// observations.
+/// A taint analysis that follows a [Difference] through a model's own bytecode, and leaves
+/// library calls to [LibraryCallAnalysis]. Every use that neither recognizes observes the
+/// difference.
 final class ObservationFlowAnalysis {
 
-    /// The position of the tracked value after an instruction: `stackDepth` words below the top of
-    /// the operand stack.
-    private record TrackedOperand(InstructionSite site, int stackDepth) {}
+    private record TrackedValue(Site value, Difference difference) {}
 
     private final BytecodeIndex bytecodeIndex;
-    private final HiddenProperty hiddenProperty;
+    private final LibraryCallAnalysis libraries;
     private final @Nullable Field sourceField;
-    private final Set<TrackedOperand> visitedOperands = new HashSet<>();
-    private final Deque<TrackedOperand> pendingOperands = new ArrayDeque<>();
-    private boolean tracksNestedCollections;
-    private boolean isPropertyObserved;
+    private final Set<TrackedValue> visitedValues = new HashSet<>();
+    private final Deque<TrackedValue> pendingValues = new ArrayDeque<>();
 
-    /// @param sourceField null to track all collections that are elements of other containers
-    ObservationFlowAnalysis(
-            BytecodeIndex bytecodeIndex,
-            HiddenProperty hiddenProperty,
-            @Nullable Field sourceField) {
-        this.bytecodeIndex = bytecodeIndex;
-        this.hiddenProperty = hiddenProperty;
-        this.sourceField = sourceField;
+    /// The classes with a field that can hold the difference.
+    private final Set<Class<?>> holders = new HashSet<>();
+
+    private boolean isObserved;
+
+    private ObservationFlowAnalysis(BytecodeIndex code, @Nullable Field source) {
+        this.bytecodeIndex = code;
+        this.sourceField = source;
+        libraries = new LibraryCallAnalysis(code, this);
     }
 
-    boolean isObservedByModel() {
-        // The index and the class-file models behind it are not thread-safe.
-        synchronized (bytecodeIndex) {
-            if (sourceField == null) {
-                trackNestedCollections();
-            } else if (hiddenProperty != HiddenProperty.IDENTITY
-                    && bytecodeIndex.isConvertedToString(sourceField.getDeclaringClass())) {
-                return true;
-            } else if (hiddenProperty == HiddenProperty.IDENTITY
-                    || bytecodeIndex.containsClass(
-                            ClassFiles.internalName(sourceField.getDeclaringClass()))) {
-                bytecodeIndex
-                        .fieldReadSites(
-                                sourceField.getName(), sourceField.getType().descriptorString())
-                        .forEach(this::trackOperand);
-            } else if (hiddenProperty != HiddenProperty.VALUE
-                    && sourceField
-                            .getDeclaringClass()
-                            .getName()
-                            .startsWith("dev.ironwright.protocols.")) {
-                trackNestedCollections();
-            } else {
-                return true;
+    /// Returns true if the model may observe a difference between two values of a field.
+    static boolean isObserved(BytecodeIndex code, Field field, Difference difference) {
+        if (!code.contains(field.getDeclaringClass())) {
+            return true;
+        }
+        var flow = new ObservationFlowAnalysis(code, field);
+        flow.holders.add(field.getDeclaringClass());
+        code.fieldReadSites(field.getName(), field.getType().descriptorString())
+                .forEach(read -> flow.track(read, difference));
+        if (flow.run()) {
+            return true;
+        }
+        var textFlow = new ObservationFlowAnalysis(code, null);
+        new TextConversions(code, flow.holders).trackResults(textFlow);
+        return textFlow.run();
+    }
+
+    private boolean run() {
+        while (!isObserved && !pendingValues.isEmpty()) {
+            var tracked = pendingValues.remove();
+            for (var use : tracked.value.uses()) {
+                analyzeUse(use, tracked.difference);
             }
-            while (!isPropertyObserved && !pendingOperands.isEmpty()) {
-                findConsumingInstruction(pendingOperands.remove());
-            }
-            return isPropertyObserved;
+        }
+        return isObserved;
+    }
+
+    void track(Site value, Difference difference) {
+        var tracked = new TrackedValue(value, difference);
+        if (visitedValues.add(tracked)) {
+            pendingValues.add(tracked);
         }
     }
 
-    private void trackOperand(InstructionSite site) {
-        trackOperand(site, 0);
+    void markObserved() {
+        isObserved = true;
     }
 
-    private void trackOperand(InstructionSite site, int stackDepth) {
-        var operand = new TrackedOperand(site, stackDepth);
-        if (visitedOperands.add(operand)) {
-            pendingOperands.add(operand);
+    /// Returns false if no value of this type can have the difference. The fields of a record
+    /// are tracked separately.
+    static boolean canHave(Class<?> type, Difference difference) {
+        if (!difference.concernsContainers()) {
+            return true;
         }
-    }
-
-    private void trackLocal(MethodBody body, int localSlot) {
-        for (int i = 0; i < body.instructions().size(); i++) {
-            if (body.instructions().get(i) instanceof LoadInstruction load
-                    && load.slot() <= localSlot
-                    && localSlot < load.slot() + load.typeKind().slotSize()
-                    && (hiddenProperty == HiddenProperty.VALUE
-                            || load.typeKind() == TypeKind.REFERENCE)) {
-                trackOperand(new InstructionSite(body, i));
-            }
+        if (Elements.isScalar(type) || type.isRecord() && !Iterable.class.isAssignableFrom(type)) {
+            return false;
         }
+        return difference.kind() != Kind.ORDER
+                || !(List.class.isAssignableFrom(type)
+                        || type == Optional.class
+                        || type == Map.Entry.class);
     }
 
-    private void trackNestedCollections() {
-        if (tracksNestedCollections) {
+    private void analyzeUse(Operand use, Difference difference) {
+        var site = use.site();
+        var call = Call.at(site);
+        if (call != null) {
+            trackArgument(call, use.position(), difference);
             return;
         }
-        tracksNestedCollections = true;
-        for (var site : bytecodeIndex.collectionReceivingSites()) {
-            if (site.codeElement() instanceof InvokeDynamicInstruction lambda) {
-                int argumentSlot = StackEffect.of(lambda).poppedSlots();
-                for (var parameterType : BytecodeIndex.functionType(lambda).parameterList()) {
-                    if (BytecodeIndex.isCollection(parameterType)) {
-                        trackFunctionArgument(site, lambda, argumentSlot);
-                    }
-                    argumentSlot += TypeKind.from(parameterType).slotSize();
-                }
-            } else {
-                trackOperand(site);
-            }
+        switch ((Instruction) site.element()) {
+            case ReturnInstruction _ -> trackReturn(site.body(), difference);
+            case FieldInstruction it when site.is(Opcode.PUTFIELD) && use.position() > 0 ->
+                    trackStore(it, difference);
+            case ConvertInstruction _ -> track(site, difference);
+            case OperatorInstruction it when !isDivisor(it, use.position()) ->
+                    track(site, difference);
+            case Instruction it -> analyzeOtherUse(site, it.opcode(), difference);
         }
     }
 
-    /// Finds the instruction that pops the tracked operand, and analyzes that use. Following
-    /// one branch is enough, because all paths through an expression lead to the same
-    /// consumer.
-    private void findConsumingInstruction(TrackedOperand operand) {
-        var body = operand.site.body();
-        int stackDepth = operand.stackDepth;
-        Label skipUntilLabel = null;
-        for (int i = operand.site.instructionIndex() + 1; i < body.instructions().size(); i++) {
-            var element = body.instructions().get(i);
-            if (skipUntilLabel != null) {
-                if (element instanceof LabelTarget target
-                        && target.label().equals(skipUntilLabel)) {
-                    skipUntilLabel = null;
-                }
-                continue;
-            }
-            var effect = StackEffect.of(element);
-            if (effect.poppedSlots() > stackDepth) {
-                analyzeUse(new InstructionSite(body, i), effect.poppedSlots() - stackDepth - 1);
-                return;
-            }
-            if (element instanceof ThrowInstruction || element instanceof ReturnInstruction) {
-                break;
-            }
-            stackDepth += effect.pushedSlots() - effect.poppedSlots();
-            if (element instanceof BranchInstruction jump
-                    && StackEffect.of(jump).poppedSlots() == 0) {
-                skipUntilLabel = jump.target();
-            }
-        }
-        recordUnknownUse();
+    private static boolean isDivisor(OperatorInstruction operator, int word) {
+        return switch (operator.opcode()) {
+            case IDIV, IREM -> word >= 1;
+            case LDIV, LREM -> word >= 2;
+            default -> false;
+        };
     }
 
-    /// Analyzes an instruction that pops the tracked value.
-    ///
-    /// @param operandPosition the position of the tracked value among the words that the
-    ///     instruction pops
-    private void analyzeUse(InstructionSite site, int operandPosition) {
-        switch ((Instruction) site.codeElement()) {
-            case StoreInstruction it -> trackLocal(site.body(), it.slot());
-            case ReturnInstruction _ -> trackReturn(site.body());
-            case InvokeInstruction it -> trackArgument(site, it, operandPosition);
-            case InvokeDynamicInstruction it -> trackFunctionArgument(site, it, operandPosition);
-            case FieldInstruction it when it.opcode() == Opcode.PUTFIELD -> trackFieldStore(it);
-            case OperatorInstruction _, ConvertInstruction _, TypeCheckInstruction _ ->
-                    trackOperand(site);
-            case Instruction it -> {
-                switch (it.opcode()) {
-                    case POP, POP2 -> {}
-                    case DUP -> {
-                        trackOperand(site, 0);
-                        trackOperand(site, 1);
-                    }
-                    case IFNULL, IFNONNULL ->
-                            isPropertyObserved |= hiddenProperty == HiddenProperty.VALUE;
-                    case IF_ACMPEQ, IF_ACMPNE -> isPropertyObserved = true;
-                    default -> recordUnknownUse();
-                }
+    private void analyzeOtherUse(Site site, Opcode opcode, Difference difference) {
+        var bootstrapClass = Call.bootstrapClass(site);
+        if (opcode == Opcode.CHECKCAST && difference.concernsContainers()) {
+            if (canHave(bytecodeIndex.typeOf(site), difference)) {
+                track(site, difference);
             }
+        } else if (bootstrapClass.equals("StringConcatFactory")
+                && !difference.concernsContainers()) {
+            track(site, difference);
+        } else {
+            boolean testsType =
+                    opcode == Opcode.IFNULL
+                            || opcode == Opcode.IFNONNULL
+                            || opcode == Opcode.INSTANCEOF
+                            || bootstrapClass.equals("SwitchBootstraps");
+            isObserved |= !testsType || !difference.concernsContainers();
         }
     }
 
-    /// Records that the tracked value reaches code that cannot be analyzed. Such code is
-    /// assumed to observe the value, unless the analysis is about object identity, which only
-    /// `==` can observe.
-    private void recordUnknownUse() {
-        isPropertyObserved |= hiddenProperty != HiddenProperty.IDENTITY;
-    }
-
-    private void trackFieldStore(FieldInstruction field) {
-        // In another field, the value takes part in equals.
-        isPropertyObserved |=
-                hiddenProperty == HiddenProperty.VALUE
-                        && sourceField != null
-                        && !(field.name().equalsString(sourceField.getName())
-                                && field.owner()
-                                        .asInternalName()
-                                        .equals(
-                                                ClassFiles.internalName(
-                                                        sourceField.getDeclaringClass())));
+    private void trackStore(FieldInstruction field, Difference difference) {
+        var owner = bytecodeIndex.load(field.owner().asSymbol());
+        // The field takes part in its owner's equals, unless it is the one that equals ignores.
+        boolean keepsOwnersEqual =
+                switch (difference.kind()) {
+                    case ORDER, NESTED_ORDER, COMPARATOR -> bytecodeIndex.contains(owner);
+                    case HIDDEN_VALUE ->
+                            sourceField != null
+                                    && owner == sourceField.getDeclaringClass()
+                                    && field.name().equalsString(sourceField.getName());
+                    case PERMUTATION, TEXT -> false;
+                };
+        isObserved |= !keepsOwnersEqual;
+        holders.add(owner);
         bytecodeIndex
                 .fieldReadSites(field.name().stringValue(), field.type().stringValue())
-                .forEach(this::trackOperand);
+                .forEach(read -> track(read, difference));
     }
 
-    private void trackReturn(MethodBody body) {
-        var method = body.method();
-        boolean isAccessor =
-                method.parent().orElseThrow().fields().stream()
-                        .anyMatch(field ->
-                                field.fieldName().equalsString(method.methodName().stringValue()));
-        if (!isAccessor
-                && !body.isStatic()
-                && (hiddenProperty == HiddenProperty.VALUE
-                        || method.flags().has(AccessFlag.BRIDGE))) {
-            recordUnknownUse(); // The checker or a library may be the caller.
-        }
-        for (var caller : bytecodeIndex.callSitesOf(body)) {
-            if (caller.codeElement() instanceof InvokeDynamicInstruction) {
-                trackFunctionResult(caller, method.methodTypeSymbol().returnType());
-            } else {
-                trackOperand(caller);
+    private void trackReturn(MethodBody body, Difference difference) {
+        isObserved |= bytecodeIndex.overridesLibraryMethod(body);
+        bytecodeIndex.callers(body).forEach(caller -> trackResult(caller, difference));
+    }
+
+    /// Tracks the value that a call returns, or the object that it constructs.
+    void trackResult(Call call, Difference difference) {
+        if (call.isDeferred()) {
+            libraries.trackFunctionResult(call, difference);
+        } else if (call.isConstructor()) {
+            for (var object : call.site().origins(0)) {
+                isObserved |= !object.is(Opcode.NEW);
+                track(object, difference);
             }
-        }
-    }
-
-    private void trackFunctionResult(InstructionSite lambdaSite, ClassDesc returnType) {
-        if (hiddenProperty == HiddenProperty.VALUE || hiddenProperty == HiddenProperty.IDENTITY) {
-            recordUnknownUse();
-        } else if (BytecodeIndex.isCollection(returnType)) {
-            trackNestedCollections();
-        } else if (returnType.displayName().equals("Stream")
-                && adjacentCallName(lambdaSite, 1).equals("flatMap")) {
-            trackOperand(lambdaSite);
         } else {
-            recordUnknownUse();
+            track(call.site(), difference);
         }
     }
 
-    private void trackArgument(InstructionSite site, InvokeInstruction call, int argumentSlot) {
-        var ownerClassName = call.owner().asInternalName();
-        var methodName = call.name().stringValue();
-        if (trackIntoCallee(ownerClassName, methodName + call.type().stringValue(), argumentSlot)) {
+    /// Tracks an operand into the called method.
+    void trackArgument(Call call, int position, Difference difference) {
+        var callees = bytecodeIndex.callees(call);
+        if (callees.isEmpty() || call.signature().equals("equals(Ljava/lang/Object;)Z")) {
+            libraries.analyzeOperand(call, position, difference);
             return;
         }
-        if (adjacentInstruction(site, -1) instanceof InvokeDynamicInstruction lambda
-                && bytecodeIndex.mayMutateCaptures(lambda)) {
-            recordUnknownUse();
-        }
-        boolean resultDiscarded = adjacentInstruction(site, 1).opcode() == Opcode.POP;
-        boolean operandIsReceiver = argumentSlot == 0 && call.opcode() != Opcode.INVOKESTATIC;
-        applyCallEffect(
-                new HiddenProperty.LibraryCall(
-                        ownerClassName,
-                        methodName,
-                        call.typeSymbol(),
-                        operandIsReceiver,
-                        adjacentCallName(site, -1),
-                        resultDiscarded),
-                () -> trackOperand(site));
-    }
-
-    private void trackFunctionArgument(
-            InstructionSite site, InvokeDynamicInstruction lambda, int argumentSlot) {
-        var lambdaTarget = BytecodeIndex.lambdaTarget(lambda);
-        if (lambdaTarget == null) {
-            if (hiddenProperty == HiddenProperty.VALUE) {
-                trackOperand(site);
-            } else {
-                recordUnknownUse();
-            }
-            return;
-        }
-        var ownerClassName = ClassFiles.internalName(lambdaTarget.owner());
-        var methodName = lambdaTarget.methodName();
-        if (!trackIntoCallee(
-                ownerClassName,
-                methodName + lambdaTarget.lookupDescriptor(),
-                methodName.equals("<init>") ? argumentSlot + 1 : argumentSlot)) {
-            var invocationType = lambdaTarget.invocationType();
-            applyCallEffect(
-                    new HiddenProperty.LibraryCall(
-                            ownerClassName, methodName, invocationType, false, "", true),
-                    () -> trackFunctionResult(site, invocationType.returnType()));
-        }
-    }
-
-    /// Continues tracking the value as a parameter of the called model method. Returns false
-    /// if the target is a library method.
-    private boolean trackIntoCallee(String ownerClassName, String signature, int argumentSlot) {
-        var calleeBodies = bytecodeIndex.possibleCallTargets(ownerClassName, signature);
-        calleeBodies.forEach(body -> trackLocal(body, argumentSlot));
-        // An interface may also be implemented by a lambda, and a receiver selects the override.
-        if (bytecodeIndex.isInterface(ownerClassName)
-                || hiddenProperty == HiddenProperty.VALUE && argumentSlot == 0) {
-            calleeBodies.stream()
-                    .filter(body -> !body.isStatic())
-                    .findAny()
-                    .ifPresent(_ -> recordUnknownUse());
-        }
-        return !calleeBodies.isEmpty();
-    }
-
-    private void applyCallEffect(HiddenProperty.LibraryCall call, Runnable trackCallResult) {
-        switch (hiddenProperty.effectOf(call)) {
-            case IGNORES -> {}
-            case PROPAGATES -> trackCallResult.run();
-            case OBSERVES -> isPropertyObserved = true;
-        }
-    }
-
-    private static String adjacentCallName(InstructionSite site, int instructionOffset) {
-        return adjacentInstruction(site, instructionOffset) instanceof InvokeInstruction call
-                ? call.name().stringValue()
-                : "";
-    }
-
-    private static Instruction adjacentInstruction(InstructionSite site, int instructionOffset) {
-        for (int i = site.instructionIndex() + instructionOffset; ; i += instructionOffset) {
-            if (site.body().instructions().get(i) instanceof Instruction instruction) {
-                return instruction;
-            }
-        }
+        boolean selectsOverride = call.hasReceiver() && position == 0;
+        boolean mayRunLambda =
+                call.hasReceiver()
+                        && !bytecodeIndex.functions(bytecodeIndex.load(call.owner())).isEmpty();
+        isObserved |= selectsOverride || mayRunLambda;
+        int parameter = call.isDeferred() && call.isConstructor() ? position + 1 : position;
+        callees.forEach(body -> track(body.parameter(parameter), difference));
     }
 }

@@ -3,14 +3,14 @@ package dev.ironwright.explorer.equivalence;
 import com.google.common.base.Equivalence;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Multimap;
-import com.google.common.collect.Ordering;
+import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.Streams;
 import com.google.common.collect.Table;
 
+import dev.ironwright.explorer.equivalence.Difference.Elements;
+import dev.ironwright.explorer.equivalence.Difference.Kind;
+import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
-import dev.ironwright.protocols.internal.collect.StableMap;
-import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 import dev.ironwright.protocols.model.Model;
 
@@ -20,15 +20,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,48 +32,84 @@ import java.util.stream.Stream;
 /// Treats two values as the same state if they are equal and the model's code cannot
 /// distinguish them.
 ///
-/// Equal values can still differ in an [HiddenProperty], such as iteration order. The bytecode is
-/// analyzed only when the search encounters such a pair. Thread-safe.
+/// Equal values can still differ, for example in iteration order. The data flow is analyzed
+/// only when the search encounters such a pair. Thread-safe.
 @SuppressWarnings("ReferenceEquality")
 public final class StateEquivalence extends Equivalence<Object> {
 
-    private static final ClassValue<Map<Set<String>, StateEquivalence>> INSTANCES_BY_PROTOCOL =
+    private record CacheKey(Set<String> roots, Mode mode) {}
+
+    private static final ClassValue<Map<CacheKey, StateEquivalence>> INSTANCES_BY_PROTOCOL =
             new ClassValue<>() {
                 @Override
-                protected Map<Set<String>, StateEquivalence> computeValue(Class<?> type) {
+                protected Map<CacheKey, StateEquivalence> computeValue(Class<?> type) {
                     return new ConcurrentHashMap<>();
                 }
             };
 
-    /// Distinguishes values in every aspect but identity, whether or not a model observes it.
+    /// Distinguishes values whether or not a model observes the difference, for the keys of
+    /// caches. Ignores identity and whether a collection allows lookups of `null`.
     public static final StateEquivalence STRICT_EQUIVALENCE =
-            new StateEquivalence(Object.class, Set.of());
+            new StateEquivalence(Object.class, Set.of(), Mode.WITHOUT_MODEL);
+
+    private enum Mode {
+        OBSERVED_DIFFERENCES,
+        ALL_DIFFERENCES,
+        WITHOUT_MODEL
+    }
 
     private final Class<?> protocolClass;
+    private final Mode mode;
     private final Supplier<BytecodeIndex> bytecodeIndex;
-    private final Supplier<ComparedTypes> comparedTypes;
+    private final Supplier<ObjectInspections> objectInspections;
+
+    /// False for a built-in protocol, whose bytecode is not read until two values differ,
+    /// because that would slow down every start.
+    private final boolean scansEagerly;
+
     private final Map<ObservationQuery, Boolean> observationCache = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> constantFieldsByType = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Class<?>> firstThirdPartyClasses = new ConcurrentHashMap<>();
+    private final Map<Field, Object> firstSortedContainers = new ConcurrentHashMap<>();
     private volatile boolean hasSplitEqualValues;
 
-    /// The cache key for whether model code observes a hidden property of a field.
-    ///
-    /// @param field null for a collection that is an element of another container
-    private record ObservationQuery(@Nullable Field field, HiddenProperty hiddenProperty) {}
+    private record ObservationQuery(Field field, Difference difference) {}
 
-    private StateEquivalence(Class<?> protocolClass, Set<String> rootClassNames) {
-        this.protocolClass = protocolClass;
-        bytecodeIndex = Suppliers.memoize(() -> new BytecodeIndex(protocolClass, rootClassNames));
-        comparedTypes = Suppliers.memoize(() -> new ComparedTypes(protocolClass, rootClassNames));
+    private StateEquivalence(Class<?> protocol, Set<String> roots, Mode mode) {
+        this.protocolClass = protocol;
+        this.mode = mode;
+        scansEagerly =
+                mode != Mode.WITHOUT_MODEL
+                        && protocol.getClassLoader() != getClass().getClassLoader();
+        bytecodeIndex = Suppliers.memoize(() -> new BytecodeIndex(protocol, roots));
+        objectInspections = Suppliers.memoize(this::findObjectInspections);
+    }
+
+    private ObjectInspections findObjectInspections() {
+        var index = bytecodeIndex.get();
+        synchronized (index) {
+            return new ObjectInspections(index);
+        }
     }
 
     /// Returns the equivalence for the states and messages of a model.
     public static StateEquivalence of(Model model) {
-        var rootClassNames = ModelClassIndex.rootClassNames(model);
+        return of(model, Mode.OBSERVED_DIFFERENCES);
+    }
+
+    /// Returns an equivalence that distinguishes all values that differ, without analyzing
+    /// whether the model observes the difference.
+    public static StateEquivalence withoutAnalysis(Model model) {
+        return of(model, Mode.ALL_DIFFERENCES);
+    }
+
+    private static StateEquivalence of(Model model, Mode mode) {
+        var roots = ModelClassIndex.rootClassNames(model);
         return INSTANCES_BY_PROTOCOL
                 .get(model.type())
                 .computeIfAbsent(
-                        rootClassNames, _ -> new StateEquivalence(model.type(), rootClassNames));
+                        new CacheKey(roots, mode),
+                        _ -> new StateEquivalence(model.type(), roots, mode));
     }
 
     @Override
@@ -90,7 +122,7 @@ public final class StateEquivalence extends Equivalence<Object> {
         if (!left.equals(right)) {
             return false;
         }
-        if (areIndistinguishable(left, right, null)) {
+        if (indistinguishable(left, right, null, false)) {
             return true;
         }
         hasSplitEqualValues = true;
@@ -102,87 +134,189 @@ public final class StateEquivalence extends Equivalence<Object> {
         return hasSplitEqualValues;
     }
 
-    /// Returns true if instances of a record are equivalent exactly if their components are.
+    /// Returns true if instances of a record are equivalent exactly if their components have
+    /// equivalent contents.
     public boolean isComparedByComponents(Class<?> recordClass) {
         return RecordMemberInspector.hasDefaultMembers(recordClass)
+                && !(scansEagerly && objectInspections.get().examinesCollections())
                 && constantFieldsByType
                         .computeIfAbsent(recordClass, this::constantFieldsOf)
                         .stream()
                         .noneMatch(constantField ->
                                 recordClass.isInstance(ValueOrder.read(constantField, null))
-                                        && isObservedByModel(
-                                                constantField, HiddenProperty.IDENTITY));
+                                        && comparesIdentityOf(recordClass));
+    }
+
+    /// Returns true if the instances of a container class can be identified by their contents.
+    /// Persistent collections of two classes are never equivalent, so this holds only for the
+    /// first third-party class of each kind.
+    ///
+    /// @param kind the interface that defines `equals`, such as `List`
+    public boolean comparesContentsOf(Class<?> type, Class<?> kind) {
+        return !ImmutableTypes.isThirdParty(type)
+                || firstThirdPartyClasses.computeIfAbsent(kind, _ -> type) == type;
     }
 
     /// Returns true if the model can observe nothing about a set or map except its contents.
     ///
-    /// @param field the field that holds it, or null if another container does
-    public boolean isComparedByContents(Object container, @Nullable Field field) {
-        var elements = Objects.requireNonNull(elementsOrNull(container));
-        if (comparatorClassOf(container) != null
-                && isObservedByModel(field, HiddenProperty.COMPARATOR)) {
-            return false;
-        }
-        boolean isSortedContainer =
-                container instanceof SortedSet<?> || container instanceof SortedMap<?, ?>;
-        return elements.size() < 2
-                || isSortedContainer && ValueOrder.isSorted(elements)
-                || !hasHistoryDependentOrder(container, elements)
-                || !isObservedByModel(field, HiddenProperty.ORDER);
+    /// @param field the nearest field that holds it, or null if there is none
+    /// @param isNested true if it is an element of another container in that field
+    public boolean comparesContents(Object container, @Nullable Field field, boolean isNested) {
+        var elements = Objects.requireNonNull(Containers.elements(container));
+        boolean hasOwnLookup =
+                field != null && !isNested && Containers.isSorted(field.getType())
+                        ? !hasFirstComparatorOf(field, container)
+                        : Containers.comparator(container) != null
+                                || mayFindTies(container, elements);
+        return !(hasOwnLookup && observesComparator(field, isNested))
+                && (elements.size() < 2
+                        || Containers.isSorted(container.getClass())
+                                && ValueOrder.isSorted(elements)
+                        || !observesOrder(container, elements, field, isNested));
     }
 
-    /// Returns true if the model's code cannot tell `left` and `right` apart, for example by
-    /// iteration order. The two values are already known to be equal.
+    /// Returns true if a container has the comparator of the first one seen in its field.
+    private boolean hasFirstComparatorOf(Field field, Object container) {
+        var first = firstSortedContainers.get(field);
+        if (first == null) {
+            first = firstSortedContainers.computeIfAbsent(field, _ -> container);
+        }
+        return haveSameComparator(first, container);
+    }
+
+    /// Returns true if the model's code cannot distinguish two equal values.
     ///
-    /// @param field the field that holds the values, or null if there is none
-    private boolean areIndistinguishable(
-            @Nullable Object left, @Nullable Object right, @Nullable Field field) {
-        if (left == right || left == null || right == null) {
-            return left == right;
+    /// @param field the nearest field that holds the values, or null if there is none
+    /// @param isNested true if they are elements of containers in that field
+    private boolean indistinguishable(
+            @Nullable Object a, @Nullable Object b, @Nullable Field field, boolean isNested) {
+        if (a == b || a == null || b == null) {
+            return a == b;
         }
-        if (left instanceof Record) {
-            return haveEquivalentFields(left, right);
+        if (a instanceof Record) {
+            return haveEquivalentFields(a, b);
         }
-        if (left instanceof Number || left instanceof String) {
+        if (a instanceof Number || a instanceof String) {
             return true;
         }
-        if (left instanceof Optional<?> leftValue && right instanceof Optional<?> rightValue) {
-            return areIndistinguishable(leftValue.orElse(null), rightValue.orElse(null), null);
+        if (a instanceof Optional<?> x && b instanceof Optional<?> y) {
+            return indistinguishable(x.orElse(null), y.orElse(null), field, true);
         }
-        if (left instanceof Map.Entry<?, ?> leftValue
-                && right instanceof Map.Entry<?, ?> rightValue) {
-            return areIndistinguishable(leftValue.getKey(), rightValue.getKey(), null)
-                    && areIndistinguishable(leftValue.getValue(), rightValue.getValue(), null);
+        var first = Containers.elements(a);
+        var second = Containers.elements(b);
+        if (first == null || second == null) {
+            return indistinguishableObjects(a, b, field);
         }
-        var leftElements = elementsOrNull(left);
-        var rightElements = elementsOrNull(right);
-        if (leftElements == null || rightElements == null) {
-            return ModelClassIndex.isKnownLibrary(left.getClass().getName())
-                    || haveEquivalentFields(left, right);
-        }
-        if (comparatorClassOf(left) != comparatorClassOf(right)
-                && isObservedByModel(field, HiddenProperty.COMPARATOR)) {
+        boolean lookupsDiffer =
+                !(a instanceof List<?>)
+                        && (mayFindTies(a, first) != mayFindTies(b, second)
+                                || !haveSameComparator(a, b));
+        if (lookupsDiffer && observesComparator(field, isNested) || !behaveAlike(a, b)) {
             return false;
         }
-        if (left instanceof List<?> || Iterables.elementsEqual(leftElements, rightElements)) {
-            var rightIterator = rightElements.iterator();
-            for (var element : leftElements) {
-                if (!areIndistinguishable(element, rightIterator.next(), null)) {
+        if (a instanceof List<?> || haveSameOrder(a, b, first, second)) {
+            var secondIterator = second.iterator();
+            for (var element : first) {
+                if (!indistinguishable(element, secondIterator.next(), field, true)) {
                     return false;
                 }
             }
             return true;
         }
-        if ((hasHistoryDependentOrder(left, leftElements)
-                        || hasHistoryDependentOrder(right, rightElements))
-                && isObservedByModel(field, HiddenProperty.ORDER)) {
+        boolean orderIsRandom = Containers.isJdkImmutable(a) && Containers.isJdkImmutable(b);
+        return (orderIsRandom || !observesOrder(a, first, field, isNested))
+                && haveIndistinguishableElements(first, second, field);
+    }
+
+    private static boolean haveSameOrder(
+            Object a, Object b, Collection<?> first, Collection<?> second) {
+        return Iterables.elementsEqual(first, second)
+                && (!(a instanceof Table<?, ?, ?> x && b instanceof Table<?, ?, ?> y)
+                        || Iterables.elementsEqual(x.columnKeySet(), y.columnKeySet()));
+    }
+
+    /// Pairs each element with an equal one. Duplicates, as in a multimap, are paired in order.
+    private boolean haveIndistinguishableElements(
+            Collection<?> first, Collection<?> second, @Nullable Field field) {
+        var counterparts = LinkedListMultimap.<Object, Object>create(second.size());
+        second.forEach(element -> counterparts.put(element, element));
+        for (var element : first) {
+            var candidates = counterparts.get(element);
+            if (candidates.isEmpty()
+                    || !indistinguishable(element, candidates.removeFirst(), field, true)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean indistinguishableObjects(Object a, Object b, @Nullable Field field) {
+        if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
+            return indistinguishable(x.getKey(), y.getKey(), field, true)
+                    && indistinguishable(x.getValue(), y.getValue(), field, true);
+        }
+        if (a instanceof Table.Cell<?, ?, ?> x && b instanceof Table.Cell<?, ?, ?> y) {
+            return indistinguishable(x.getRowKey(), y.getRowKey(), field, true)
+                    && indistinguishable(x.getColumnKey(), y.getColumnKey(), field, true)
+                    && indistinguishable(x.getValue(), y.getValue(), field, true);
+        }
+        if (a instanceof com.google.common.base.Optional<?> x
+                && b instanceof com.google.common.base.Optional<?> y) {
+            return indistinguishable(x.orNull(), y.orNull(), field, true);
+        }
+        if (a.getClass().isArray()) {
+            return true;
+        }
+        // Library classes may cache in their fields, so their text identifies them better.
+        return ModelClassIndex.isKnownLibrary(a.getClass().getName())
+                ? a.toString().equals(b.toString())
+                : haveEquivalentFields(a, b);
+    }
+
+    /// Compares the classes of two equal containers, and their lookups of null.
+    private boolean behaveAlike(Object a, Object b) {
+        if (a.getClass() != b.getClass() && distinguishesClasses(a, b)) {
             return false;
         }
-        var equalRightElements = new HashMap<Object, Object>();
-        rightElements.forEach(element -> equalRightElements.put(element, element));
-        return leftElements.stream()
-                .allMatch(element ->
-                        areIndistinguishable(element, equalRightElements.get(element), null));
+
+        boolean comparesNullLookups =
+                mode == Mode.ALL_DIFFERENCES
+                        || scansEagerly && objectInspections.get().looksUpNull();
+        return !comparesNullLookups
+                || Containers.allowsNullLookup(a) == Containers.allowsNullLookup(b);
+    }
+
+    private boolean distinguishesClasses(Object a, Object b) {
+        if (scansEagerly && objectInspections.get().readsCollectionClass()) {
+            return true;
+        }
+        if (Containers.haveSamePublicTypes(a.getClass(), b.getClass())) {
+            return false;
+        }
+        // The class of a persistent collection decides where it adds an element.
+        return mode != Mode.OBSERVED_DIFFERENCES
+                || ImmutableTypes.isThirdParty(a.getClass())
+                        && ImmutableTypes.isThirdParty(b.getClass())
+                || objectInspections.get().distinguishes(a.getClass(), b.getClass());
+    }
+
+    /// Returns true if a lookup may find an element that is tied with the key but not equal.
+    private static boolean mayFindTies(Object container, Collection<?> elements) {
+        return Containers.isSorted(container.getClass())
+                && Containers.classifyKeys(container, elements) != Elements.TOTALLY_ORDERED;
+    }
+
+    private boolean observesComparator(@Nullable Field field, boolean isNested) {
+        return isNested || isObserved(field, Difference.COMPARATOR);
+    }
+
+    private static boolean haveSameComparator(Object a, Object b) {
+        var first = Containers.comparator(a);
+        var second = Containers.comparator(b);
+        return first == second
+                || first != null
+                        && second != null
+                        && ComparatorParts.of(first).equals(ComparatorParts.of(second));
     }
 
     private boolean haveEquivalentFields(Object left, Object right) {
@@ -196,33 +330,35 @@ public final class StateEquivalence extends Equivalence<Object> {
             var leftValue = ValueOrder.read(field, left);
             var rightValue = ValueOrder.read(field, right);
             if (Objects.deepEquals(leftValue, rightValue)
-                    ? !areIndistinguishable(leftValue, rightValue, field)
+                    ? !indistinguishable(leftValue, rightValue, field, false)
                     : Modifier.isFinal(field.getModifiers())
-                            && isObservedByModel(field, HiddenProperty.VALUE)) {
+                            && isObserved(field, Difference.HIDDEN_VALUE)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Returns the static field that holds this very object, if the model compares it with `==`.
+    /// Returns the static field that holds this very object, if the model may compare it with
+    /// `==`.
     public @Nullable Field identityComparedConstant(Object value) {
         for (var constantField :
                 constantFieldsByType.computeIfAbsent(value.getClass(), this::constantFieldsOf)) {
             if (ValueOrder.read(constantField, null) == value
-                    && isObservedByModel(constantField, HiddenProperty.IDENTITY)) {
+                    && comparesIdentityOf(value.getClass())) {
                 return constantField;
             }
         }
         return null;
     }
 
-    /// Returns the classes whose static fields may hold constants of the model. For a built-in
-    /// protocol, returns only the protocol class, because scanning its bytecode for other
-    /// classes would slow down every start.
+    private boolean comparesIdentityOf(Class<?> type) {
+        return mode != Mode.WITHOUT_MODEL && objectInspections.get().comparesIdentityOf(type);
+    }
+
+    /// Returns the classes whose static fields may hold constants of the model.
     private Stream<Class<?>> classesWithConstants() {
-        if (this == STRICT_EQUIVALENCE
-                || protocolClass.getClassLoader() == getClass().getClassLoader()) {
+        if (!scansEagerly) {
             return Stream.of(protocolClass);
         }
         var codeIndex = bytecodeIndex.get();
@@ -256,54 +392,24 @@ public final class StateEquivalence extends Equivalence<Object> {
                 .toList();
     }
 
-    private boolean isObservedByModel(@Nullable Field field, HiddenProperty hiddenProperty) {
-        if (this == STRICT_EQUIVALENCE) {
-            return hiddenProperty != HiddenProperty.IDENTITY;
+    private boolean observesOrder(
+            Object container, Collection<?> elements, @Nullable Field field, boolean isNested) {
+        var kind = isNested ? Kind.NESTED_ORDER : Kind.ORDER;
+        return isObserved(
+                field, new Difference(kind, Containers.classifyKeys(container, elements)));
+    }
+
+    private boolean isObserved(@Nullable Field field, Difference difference) {
+        return mode != Mode.OBSERVED_DIFFERENCES
+                || field == null
+                || observationCache.computeIfAbsent(
+                        new ObservationQuery(field, difference), this::analyze);
+    }
+
+    private boolean analyze(ObservationQuery query) {
+        var index = bytecodeIndex.get();
+        synchronized (index) {
+            return ObservationFlowAnalysis.isObserved(index, query.field, query.difference);
         }
-        return observationCache.computeIfAbsent(
-                new ObservationQuery(field, hiddenProperty),
-                _ ->
-                        new ObservationFlowAnalysis(bytecodeIndex.get(), hiddenProperty, field)
-                                        .isObservedByModel()
-                                || hiddenProperty == HiddenProperty.IDENTITY
-                                        && field != null
-                                        && comparedTypes
-                                                .get()
-                                                .include(ValueOrder.read(field, null)));
-    }
-
-    private static @Nullable Collection<?> elementsOrNull(Object value) {
-        return switch (value) {
-            case Collection<?> collection -> collection;
-            case Map<?, ?> map -> map.entrySet();
-            case Multimap<?, ?> map -> map.entries();
-            case Table<?, ?, ?> table -> table.cellSet();
-            default -> null;
-        };
-    }
-
-    /// Returns true if a collection's iteration order is not determined by its elements. The
-    /// arbitrary order of a JDK hash collection from outside the model is ignored.
-    private static boolean hasHistoryDependentOrder(Object value, Collection<?> elements) {
-        return !value.getClass().getName().startsWith("java.")
-                        && !(value instanceof StableSet<?> || value instanceof StableMap<?, ?>)
-                || ValueOrder.hasOwnOrder(elements);
-    }
-
-    /// Returns the class of a sorted collection's comparator, or null for natural order.
-    /// Comparators are compared by class because lambdas do not implement `equals`: otherwise
-    /// each new lambda instance would create a new state.
-    private static @Nullable Class<?> comparatorClassOf(Object value) {
-        Object comparator =
-                switch (value) {
-                    case SortedSet<?> set -> set.comparator();
-                    case SortedMap<?, ?> map -> map.comparator();
-                    default -> null;
-                };
-        return comparator == null
-                        || comparator == Ordering.natural()
-                        || comparator == Comparator.naturalOrder()
-                ? null
-                : comparator.getClass();
     }
 }

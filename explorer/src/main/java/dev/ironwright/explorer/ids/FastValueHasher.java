@@ -95,7 +95,7 @@ public final class FastValueHasher {
 
     /// Returns the hash of a value.
     ///
-    /// @throws NotPlainException if the value is null or not plain
+    /// @throws UnhashableValueException if the value is null or not plain
     public long of(@Nullable Object value) {
         if (value == null) {
             throw new UnhashableValueException();
@@ -154,13 +154,18 @@ public final class FastValueHasher {
         return hash;
     }
 
-    /// @param holdingField the field that holds the value, or null if a container does
+    /// @param holdingField the field that holds the value, or null if there is none
     long of(@Nullable Object value, @Nullable Field holdingField) {
+        return of(value, holdingField, false);
+    }
+
+    /// @param isNested true for an element of a container in the field
+    private long of(@Nullable Object value, @Nullable Field field, boolean isNested) {
         if (value instanceof Integer number) {
             return RecordHasher.ofInt(number);
         }
-        if (value instanceof Boolean booleanValue) {
-            return booleanValue ? TRUE_HASH : FALSE_HASH;
+        if (value instanceof Boolean flag) {
+            return flag ? TRUE_HASH : FALSE_HASH;
         }
         if (value instanceof String text) {
             return hashString(text);
@@ -169,26 +174,26 @@ public final class FastValueHasher {
             return StableHash.NULL_HASH;
         }
         return value.getClass() == IMMUTABLE_LIST_CLASS
-                ? hashList(IMMUTABLE_LIST_CLASS.cast(value))
-                : hashComposite(value, holdingField);
+                ? hashList(IMMUTABLE_LIST_CLASS.cast(value), field)
+                : hashComposite(value, field, isNested);
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private long hashComposite(Object value, @Nullable Field holdingField) {
+    private long hashComposite(Object value, @Nullable Field field, boolean isNested) {
         var strategy = strategyFor(value.getClass());
         if (strategy.recordHasher != null) {
             return strategy.recordHasher.hash(this, value);
         }
         if (!strategy.hasNoIterationOrder
-                && !equivalence.isComparedByContents(value, holdingField)) {
+                && !equivalence.comparesContents(value, field, isNested)) {
             throw new UnhashableValueException();
         }
         return switch (strategy.valueKind) {
             case ENUM -> strategy.enumConstantHashes[((Enum<?>) value).ordinal()];
-            case LIST -> hashList((List<?>) value);
-            case SET -> hashSet((Set<?>) value);
-            case MAP -> hashMap((Map<?, ?>) value);
-            case OPTIONAL -> hashOptional((Optional<?>) value);
+            case LIST -> hashList((List<?>) value, field);
+            case SET -> hashSet((Set<?>) value, field);
+            case MAP -> hashMap((Map<?, ?>) value, field);
+            case OPTIONAL -> hashOptional((Optional<?>) value, field);
             case SCALAR -> StableHash.of(value);
             case RECORD, NOT_PLAIN -> throw new UnhashableValueException();
         };
@@ -204,57 +209,59 @@ public final class FastValueHasher {
         return cachedStringHashes[cacheIndex];
     }
 
-    private long hashList(List<?> list) {
+    private long hashList(List<?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_LIST_HASH;
-        if (list instanceof RandomAccess) {
-            for (int i = 0, size = list.size(); i < size; i++) {
-                hash = StableHash.sequence(hash, hashListElement(list.get(i)));
+        if (values instanceof RandomAccess) {
+            for (int i = 0, size = values.size(); i < size; i++) {
+                hash = StableHash.sequence(hash, hashListElement(values.get(i), field));
             }
         } else {
-            for (var value : list) {
-                hash = StableHash.sequence(hash, hashListElement(value));
+            for (var value : values) {
+                hash = StableHash.sequence(hash, hashListElement(value, field));
             }
         }
         return hash;
     }
 
-    private long hashSet(Set<?> set) {
+    private long hashSet(Set<?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_SET_HASH;
-        if (!set.isEmpty()) {
-            for (var value : StableSet.unordered(set)) {
-                hash += StableHash.mix(hashNonZero(value));
+        if (!values.isEmpty()) {
+            for (var value : StableSet.unordered(values)) {
+                hash += StableHash.mix(hashNonZero(value, field));
             }
         }
         return StableHash.mix(hash);
     }
 
-    private long hashMap(Map<?, ?> map) {
+    private long hashMap(Map<?, ?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_MAP_HASH;
-        for (var entry : StableMap.unordered(map).entrySet()) {
-            hash += StableHash.sequence(of(entry.getKey(), null), of(entry.getValue(), null));
+        for (var entry : StableMap.unordered(values).entrySet()) {
+            hash +=
+                    StableHash.sequence(
+                            of(entry.getKey(), field, true), of(entry.getValue(), field, true));
         }
         return StableHash.mix(hash);
     }
 
-    private long hashOptional(Optional<?> value) {
-        return StableHash.mix(1 + (value.isEmpty() ? 0 : hashNonZero(value.get())));
+    private long hashOptional(Optional<?> value, @Nullable Field field) {
+        return StableHash.mix(1 + (value.isEmpty() ? 0 : hashNonZero(value.get(), field)));
     }
 
-    private long hashListElement(@Nullable Object value) {
+    private long hashListElement(@Nullable Object value, @Nullable Field field) {
         if (value instanceof Integer number) {
             return RecordHasher.ofInt(number);
         }
-        return value instanceof Boolean booleanValue
-                ? booleanValue ? TRUE_HASH : FALSE_HASH
-                : of(value, null);
+        return value instanceof Boolean flag
+                ? flag ? TRUE_HASH : FALSE_HASH
+                : of(value, field, true);
     }
 
     /// Hashes an element of a set or `Optional`.
     ///
-    /// @throws NotPlainException if the hash is 0, as for the empty string, because the
+    /// @throws UnhashableValueException if the hash is 0, as for the empty string, because the
     /// container would then have the same hash with and without the element
-    private long hashNonZero(@Nullable Object value) {
-        long hash = of(value, null);
+    private long hashNonZero(@Nullable Object value, @Nullable Field field) {
+        long hash = of(value, field, true);
         if (hash == 0) {
             throw new UnhashableValueException();
         }
@@ -300,10 +307,10 @@ public final class FastValueHasher {
                                     && equivalence.isComparedByComponents(type));
             case HashingStrategy.OfEnum _ -> ValueKind.ENUM;
             case HashingStrategy.OfOrderedCollection _ ->
-                    kindIfHashable(ValueKind.LIST, List.class.isAssignableFrom(type));
+                    containerKind(ValueKind.LIST, type, List.class);
             case HashingStrategy.OfUnorderedCollection _ ->
-                    kindIfHashable(ValueKind.SET, Set.class.isAssignableFrom(type));
-            case HashingStrategy.OfMap _ -> ValueKind.MAP;
+                    containerKind(ValueKind.SET, type, Set.class);
+            case HashingStrategy.OfMap _ -> containerKind(ValueKind.MAP, type, Map.class);
             case HashingStrategy.OfOptional _ -> ValueKind.OPTIONAL;
             case HashingStrategy.OfLongOrDouble _, HashingStrategy.OfString _ -> ValueKind.SCALAR;
             case HashingStrategy.ByHashCode _ ->
@@ -315,6 +322,13 @@ public final class FastValueHasher {
                             Set.of("java.math", "java.time").contains(type.getPackageName()));
             case HashingStrategy.OfMultimap _, HashingStrategy.Unsupported _ -> ValueKind.NOT_PLAIN;
         };
+    }
+
+    private ValueKind containerKind(ValueKind kind, Class<?> type, Class<?> supertype) {
+        return kindIfHashable(
+                kind,
+                supertype.isAssignableFrom(type)
+                        && equivalence.comparesContentsOf(type, supertype));
     }
 
     private static ValueKind kindIfHashable(ValueKind valueKind, boolean isHashable) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Multiset;
 
+import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.collect.StableHashMap;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
@@ -152,7 +153,7 @@ public final class StableHash {
             return className.startsWith("java.util.ImmutableCollections")
                     || type == StableSet.class
                     || type == StableMap.class
-                    || className.startsWith("org.pcollections.")
+                    || ImmutableTypes.isImmutableContainer(type)
                     || JDK_IMMUTABLE_CLASS_NAMES.matcher(className).matches()
                     || className.startsWith("com.google.common.collect.")
                             && className.contains("mmutable")

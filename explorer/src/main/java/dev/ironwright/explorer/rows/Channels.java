@@ -25,22 +25,14 @@ public final class Channels {
         boolean test(int hostIndex, Message message);
     }
 
-    /// @param limitsPacketBitsForTests whether only a few packets get a bit in a [PacketSet],
-    ///     for tests
-    public Channels(
-            Instance instance,
-            int firstChannelSlot,
-            boolean limitsPacketBitsForTests,
-            Receives canReceive) {
-        this(instance, firstChannelSlot, limitsPacketBitsForTests, canReceive, new Object());
-    }
-
+    /// @param limitsPacketBitsForTests whether only a few packets get a bit in a [PacketSet]
     /// @param tablesLock the lock on the tables, which guards all changes to the channels
     public Channels(
             Instance instance,
             int firstChannelSlot,
             boolean limitsPacketBitsForTests,
             Receives canReceive,
+            StateEquivalence equivalence,
             Object tablesLock) {
         this.tablesLock = tablesLock;
         var setup = instance.setup();
@@ -50,7 +42,7 @@ public final class Channels {
                         instance.hosts(),
                         setup.network(),
                         clockValueCount,
-                        StateEquivalence.of(instance.model()),
+                        equivalence,
                         new PacketNumbers(instance.hosts().size(), limitsPacketBitsForTests),
                         tablesLock);
         this.firstChannelSlot = firstChannelSlot;

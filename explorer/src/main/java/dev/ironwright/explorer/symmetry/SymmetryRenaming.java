@@ -11,13 +11,22 @@ import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedMultiset;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.SetMultimap;
 
+import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 import dev.ironwright.protocols.model.Records;
+
+import org.pcollections.ConsPStack;
+import org.pcollections.PCollection;
+import org.pcollections.PMap;
+import org.pcollections.PStack;
+import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -105,7 +114,9 @@ record SymmetryRenaming(
             case Record record -> renameRecord(record);
             case Enum<?> constant -> replacements.getOrDefault(constant, constant);
             case Optional<?> optional -> renameOptional(optional);
+            case Collection<?> _, Map<?, ?> _ when !canRebuild(value) -> value;
             case Map<?, ?> map -> renameMap(map);
+            case ImmutableTable<?, ?, ?> table -> table(table);
             case Multimap<?, ?> map -> renameMultimap(map);
             case Collection<?> collection -> renameCollection(collection);
             default -> value;
@@ -134,6 +145,21 @@ record SymmetryRenaming(
                         Records.construct(layout.constructor.orElseThrow(), renamedComponents));
     }
 
+    /// Returns false for the containers of unknown libraries.
+    private static boolean canRebuild(Object container) {
+        return container instanceof PCollection<?>
+                || container instanceof PMap<?, ?>
+                || !ImmutableTypes.isThirdParty(container.getClass());
+    }
+
+    private Object table(ImmutableTable<?, ?, ?> table) {
+        var cells = ImmutableTable.builder();
+        for (var cell : table.cellSet()) {
+            cells.put(apply(cell.getRowKey()), apply(cell.getColumnKey()), apply(cell.getValue()));
+        }
+        return cells.buildOrThrow();
+    }
+
     private Object renameOptional(Optional<?> optional) {
         if (optional.isEmpty()) {
             return optional;
@@ -158,6 +184,9 @@ record SymmetryRenaming(
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Object copyOfSameKind(Collection<?> values, List<Object> renamedElements) {
         return switch (values) {
+            case PStack<?> _ -> ConsPStack.from(renamedElements);
+            case PVector<?> _ -> TreePVector.from(renamedElements);
+            case PCollection persistent -> persistent.minusAll(persistent).plusAll(renamedElements);
             case ImmutableSortedMultiset<?> sortedCollection ->
                     ImmutableSortedMultiset.copyOf(
                             (java.util.Comparator) sortedCollection.comparator(), renamedElements);
@@ -173,6 +202,8 @@ record SymmetryRenaming(
             }
             case Set<?> _ when ValueOrder.hasOwnOrder(values) ->
                     Collections.unmodifiableSequencedSet(new LinkedHashSet<>(renamedElements));
+            case Set<?> _ when isUnmodifiableView(values) ->
+                    Collections.unmodifiableSet(new LinkedHashSet<>(renamedElements));
             case Set<?> _ -> StableSet.copyOf(renamedElements);
             case ImmutableCollection<?> _ -> ImmutableList.copyOf(renamedElements);
             default -> List.copyOf(renamedElements);
@@ -193,6 +224,8 @@ record SymmetryRenaming(
             return originalMap;
         }
         return switch (originalMap) {
+            case PMap persistent ->
+                    persistent.minusAll(persistent.keySet()).plusAll(renamedEntries);
             case ImmutableSortedMap<?, ?> sortedMap ->
                     ImmutableSortedMap.copyOf(
                             renamedEntries, (java.util.Comparator) sortedMap.comparator());
@@ -203,11 +236,17 @@ record SymmetryRenaming(
                 sortedCopy.putAll(renamedEntries);
                 yield Collections.unmodifiableNavigableMap(sortedCopy);
             }
-            default ->
-                    ValueOrder.hasOwnOrder(originalMap.keySet())
-                            ? Collections.unmodifiableSequencedMap(renamedEntries)
-                            : StableMap.copyOf(renamedEntries);
+            case Map<?, ?> _ when ValueOrder.hasOwnOrder(originalMap.keySet()) ->
+                    Collections.unmodifiableSequencedMap(renamedEntries);
+            case Map<?, ?> _ when isUnmodifiableView(originalMap) ->
+                    Collections.unmodifiableMap(renamedEntries);
+            default -> StableMap.copyOf(renamedEntries);
         };
+    }
+
+    /// A view, such as one of `Sets.union`, can have an order without reporting it.
+    private static boolean isUnmodifiableView(Object container) {
+        return container.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
     }
 
     private Object renameMultimap(Multimap<?, ?> originalMultimap) {

@@ -1,7 +1,6 @@
 package dev.ironwright.explorer.tables;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.rows.Event;
@@ -39,8 +38,7 @@ final class GhostVariableTable {
         this.journal = journal;
         this.invoker = invoker;
         this.initialGhost = initialGhost;
-        ghostInterner =
-                new Interner("ghost", StateEquivalence.of(transitionTables.instance().model()));
+        ghostInterner = new Interner("ghost", transitionTables.equivalence());
     }
 
     /// Interns a value of the ghost variables. The caller must hold the lock on the tables.

@@ -56,6 +56,7 @@ public final class Tables implements SlotValues {
     private final List<GlobalState> startStates;
     private final Optional<Trace> prefixTrace;
     private final Optimizations optimizations;
+    private final StateEquivalence equivalence;
     private final int hostCount;
     private final Local[] hostContexts;
     private final List<Interner> hostStateInterners;
@@ -125,7 +126,10 @@ public final class Tables implements SlotValues {
                                         : instance.local(hostIndex))
                         .toArray(Local[]::new);
         hostIds = instance.hosts().toArray(HostId[]::new);
-        var equivalence = StateEquivalence.of(instance.model());
+        equivalence =
+                optimizations == Optimizations.OFF
+                        ? StateEquivalence.withoutAnalysis(instance.model())
+                        : StateEquivalence.of(instance.model());
         sharedInterner = new Interner("shared", equivalence);
         hostStateInterners =
                 instance.hosts().stream()
@@ -147,6 +151,7 @@ public final class Tables implements SlotValues {
                         firstChannelSlot,
                         optimizations.isEager(),
                         this::canReceive,
+                        equivalence,
                         this);
         packetBits = new PacketBits(channels, firstChannelSlot);
         rowTables =
@@ -190,6 +195,11 @@ public final class Tables implements SlotValues {
     @SuppressWarnings("InlineMeSuggester")
     public void retell(ImmutableLongArray savedJournal) {
         replayJournal(savedJournal);
+    }
+
+    /// Returns the equivalence that decides which values share an id.
+    public StateEquivalence equivalence() {
+        return equivalence;
     }
 
     public Optimizations optimizations() {

@@ -113,6 +113,7 @@ class EqualValuesTest {
                     List<Set<Integer>> | List.of(ImmutableSet.copyOf(list)) | v.get(0).size() == 2
                     Entry | new Entry(1, list.get(0)) | new Entry(v.key, v.extra + 1).key == 1
                     Id | b ? new Id(1) : Id.ONE | v.equals(Id.ONE)
+                    SortedSet<Integer> | b ? ImmutableSortedSet.copyOf(Integer::compare, list) : ImmutableSortedSet.copyOf(list) | v.headSet(2).contains(1)
                     """)
     void equalValuesThatModelCannotDistinguishAreOneState(String type, String value, String claim) {
         var report = check(type, value, claim);

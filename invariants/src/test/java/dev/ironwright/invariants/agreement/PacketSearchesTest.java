@@ -72,7 +72,7 @@ class PacketSearchesTest {
     private static boolean assertAgreement(long seed, String claim) {
         var plan = RandomGossip.PLAN.withMaxDepth(6).withWorkers(1);
         var instance = RandomGossip.withSetClaim(seed, claim);
-        var expected = Agreement.check(instance, plan.withOptimizations(Optimizations.OFF));
+        var expected = Agreement.check(instance, plan.withOptimizations(Optimizations.UNCACHED));
         for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.SWITCHING)) {
             var report = Agreement.check(instance, plan.withOptimizations(mode));
             assertEquals(outcome(expected), outcome(report), mode::toString);

@@ -83,7 +83,11 @@ class SourceAgreementTest {
         for (var mode : Optimizations.values()) {
             var report =
                     Agreement.check(instance, Plan.DEFAULT.withWorkers(1).withOptimizations(mode));
-            assertEquals(expected, Findings.of(report), () -> mode + ": " + report.verdict());
+            if (mode == Optimizations.OFF) {
+                Agreement.assertConfirms(expected, report);
+            } else {
+                assertEquals(expected, Findings.of(report), () -> mode + ": " + report.verdict());
+            }
         }
         if (expected.property().isPresent()) {
             var violations = Agreement.onAllViolations(instance, Plan.DEFAULT);

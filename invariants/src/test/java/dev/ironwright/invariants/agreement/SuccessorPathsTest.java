@@ -117,7 +117,7 @@ class SuccessorPathsTest {
 
     private static List<Run> compare(Instance instance, Plan plan, Optimizations mode) {
         var expected =
-                run(instance, plan.withWorkers(1).withOptimizations(Optimizations.OFF)).report;
+                run(instance, plan.withWorkers(1).withOptimizations(Optimizations.UNCACHED)).report;
         var spilling = plan.withWorkers(2).withStorage(Storage.DEFAULT.withRoom(0));
         var runs =
                 Stream.of(plan.withWorkers(1), spilling)

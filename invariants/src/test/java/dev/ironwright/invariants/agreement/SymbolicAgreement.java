@@ -38,7 +38,7 @@ final class SymbolicAgreement {
             return Optional.empty();
         }
         var reports = new ArrayList<Report>();
-        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.OFF)) {
+        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.UNCACHED)) {
             if (!mode.enabled() && expected.census().distinct() > MAX_STATES_UNOPTIMIZED) {
                 continue;
             }

@@ -30,7 +30,7 @@ final class SlotProjection implements IntUnaryOperator {
 
     SlotProjection(Tables transitionTables, int slot, ReadSet readSet) {
         this.transitionTables = transitionTables;
-        equivalence = StateEquivalence.of(transitionTables.instance().model());
+        equivalence = transitionTables.equivalence();
         this.slot = slot;
         this.readSet = readSet;
     }

@@ -77,7 +77,7 @@ final class CachedAbstraction implements AbstractionFunction {
             CacheSettings settings) {
         cachesResults = settings.usesCache(ClaimCache.REFINEMENTS);
         this.transitionTables = transitionTables;
-        equivalence = StateEquivalence.of(transitionTables.instance().model());
+        equivalence = transitionTables.equivalence();
         evaluator = new ClaimEvaluator(transitionTables, claimType);
         stateComponentIndices = evaluator.stateComponentIndices();
         for (int componentIndex : stateComponentIndices) {

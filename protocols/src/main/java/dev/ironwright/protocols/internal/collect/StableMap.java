@@ -63,7 +63,7 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
     }
 
     public static <K, V> Map<K, V> unmodifiableMap(Map<? extends K, ? extends V> source) {
-        return source instanceof StableHashMap<?, ?>
+        return source instanceof StableHashMap<?, ?> || source instanceof StableMap<?, ?>
                 ? view(Collections.unmodifiableMap(unordered(source)))
                 : Collections.unmodifiableMap(source);
     }

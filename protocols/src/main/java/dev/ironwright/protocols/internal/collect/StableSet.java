@@ -70,6 +70,9 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     }
 
     public static <E> Set<E> unmodifiableSet(Set<? extends E> source) {
+        if (source instanceof StableSet<? extends E> set) {
+            return new StableSet<>(Collections.unmodifiableSet(set.elements), set.immutable);
+        }
         return source instanceof StableHashSet<? extends E> set
                 ? view(Collections.unmodifiableSet(set.inHashOrder()))
                 : Collections.unmodifiableSet(source);

@@ -1,20 +1,18 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
-import com.google.common.collect.Multimap;
-import com.google.common.collect.Table;
+import dev.ironwright.protocols.internal.ImmutableTypes;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PQueue;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Calendar;
-import java.util.Collection;
 import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -42,11 +40,6 @@ record ValueTypeCheck(Set<Class<?>> modelClasses) {
                     Calendar.class,
                     StringBuilder.class,
                     StringBuffer.class);
-
-    /// The types whose JDK and Guava implementations are mutable, except those named
-    /// `Immutable…`.
-    private static final List<Class<?>> CONTAINER_TYPES =
-            List.of(Collection.class, Map.class, Multimap.class, Table.class);
 
     /// Returns the reason why a type is not a value type, if its declaration reveals one.
     Optional<TypeProblem> problemOf(Class<?> type) {
@@ -95,6 +88,11 @@ record ValueTypeCheck(Set<Class<?>> modelClasses) {
         if (type.getName().startsWith("dev.ironwright.protocols.") || type.isEnum()) {
             return Optional.empty();
         }
+        if (PQueue.class.isAssignableFrom(type)) {
+            return Optional.of(
+                    TypeProblem.identityEquality(
+                            "PQueue does not override equals; use a PVector."));
+        }
         if (isMutable(type)) {
             return Optional.of(
                     TypeProblem.mutableType(
@@ -117,8 +115,10 @@ record ValueTypeCheck(Set<Class<?>> modelClasses) {
     }
 
     private static boolean isMutable(Class<?> type) {
-        var mayBeImmutable = type.isInterface() || type.getSimpleName().startsWith("Immutable");
-        return (!mayBeImmutable && isSubtypeOfAny(type, CONTAINER_TYPES))
+        if (ImmutableTypes.isImmutableContainer(type)) {
+            return false;
+        }
+        return (!type.isInterface() && ImmutableTypes.isContainer(type))
                 || type.getName().startsWith("java.util.concurrent.atomic.")
                 || isSubtypeOfAny(type, MUTABLE_TYPES);
     }

@@ -1,0 +1,150 @@
+package dev.ironwright.explorer.equivalence;
+
+import dev.ironwright.explorer.equivalence.MethodBody.Site;
+import dev.ironwright.protocols.internal.ImmutableTypes;
+import dev.ironwright.protocols.internal.ModelConstants;
+
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The instructions anywhere in a model that examine an object rather than its contents: `==`,
+/// tests of a collection's class, and lookups of `null`, which only some collections allow.
+/// Immutable once constructed.
+final class ObjectInspections {
+
+    /// Equal collections implement the same of these interfaces.
+    private static final Set<Class<?>> BASIC_INTERFACES =
+            Set.of(Collection.class, List.class, Set.class, Map.class);
+
+    private static final Set<String> LOOKUPS =
+            Set.of(
+                    "contains",
+                    "containsKey",
+                    "containsValue",
+                    "get",
+                    "getOrDefault",
+                    "indexOf",
+                    "lastIndexOf");
+
+    /// The static types of the operands of `==`.
+    private record Comparison(Class<?> left, Class<?> right) {}
+
+    private final Set<Comparison> comparisons = new HashSet<>();
+    private final Set<Class<?>> testedCollectionTypes = new HashSet<>();
+    private boolean readsCollectionClass;
+    private boolean looksUpNull;
+
+    ObjectInspections(BytecodeIndex code) {
+        for (var site : code.instructions()) {
+            var call = Call.at(site);
+            if (call != null) {
+                addCall(call, code);
+            } else if (site.is(Opcode.IF_ACMPEQ) || site.is(Opcode.IF_ACMPNE)) {
+                addComparison(site, code);
+            } else if (site.element() instanceof TypeCheckInstruction test) {
+                addTypeCheck(site, code.load(test.type().asSymbol()), code);
+            } else if (Call.bootstrapClass(site).equals("SwitchBootstraps")) {
+                for (var label : ((InvokeDynamicInstruction) site.element()).bootstrapArgs()) {
+                    if (label instanceof ClassDesc type && isSpecificContainer(code.load(type))) {
+                        testedCollectionTypes.add(code.load(type));
+                    }
+                }
+            }
+        }
+    }
+
+    private void addCall(Call call, BytecodeIndex code) {
+        if (call.name().equals("same") && code.load(call.owner()) == ModelConstants.class) {
+            addComparison(call.site(), code); // The built-in protocols have == replaced.
+        } else if (call.name().equals("getClass") && call.hasReceiver()) {
+            readsCollectionClass |=
+                    call.isDeferred()
+                            || !call.site().body().name().equals("equals")
+                                    && call.site().origins(0).stream()
+                                            .map(code::typeOf)
+                                            .anyMatch(ObjectInspections::mayBeContainer);
+        } else if (LOOKUPS.contains(call.name())
+                && !call.isDeferred()
+                && call.operandCount() > 1
+                && call.site().body().usesNullLiteral()) {
+            looksUpNull |=
+                    call.site().origins(1).stream().anyMatch(ObjectInspections::mayBeNullLiteral);
+        }
+    }
+
+    private static boolean mayBeContainer(Class<?> type) {
+        return type == Object.class || type == Iterable.class || ImmutableTypes.isContainer(type);
+    }
+
+    private static boolean mayBeNullLiteral(Site value) {
+        var call = Call.at(value);
+        return value.is(Opcode.ACONST_NULL)
+                || call != null
+                        && call.name().equals("orElse")
+                        && value.origins(1).stream().anyMatch(it -> it.is(Opcode.ACONST_NULL));
+    }
+
+    private void addComparison(Site site, BytecodeIndex code) {
+        if (site.body().signature().equals("equals(Ljava/lang/Object;)Z")
+                && site.origins(0).stream().allMatch(it -> it.index() < 0)
+                && site.origins(1).stream().allMatch(it -> it.index() < 0)) {
+            return; // The shortcut this == other does not change the result.
+        }
+        for (var left : site.origins(0)) {
+            for (var right : site.origins(1)) {
+                comparisons.add(new Comparison(code.typeOf(left), code.typeOf(right)));
+            }
+        }
+    }
+
+    private void addTypeCheck(Site site, Class<?> type, BytecodeIndex code) {
+        // The compiler casts the result of every generic method from Object.
+        if (isSpecificContainer(type)
+                && (site.is(Opcode.INSTANCEOF)
+                        || site.origins(0).stream()
+                                .anyMatch(it -> ImmutableTypes.isContainer(code.typeOf(it))))) {
+            testedCollectionTypes.add(type);
+        }
+    }
+
+    private static boolean isSpecificContainer(Class<?> type) {
+        return ImmutableTypes.isContainer(type) && !BASIC_INTERFACES.contains(type);
+    }
+
+    /// Returns true if both operands of some `==` can be instances of a class.
+    boolean comparesIdentityOf(Class<?> type) {
+        for (var comparison : comparisons) {
+            if (comparison.left.isAssignableFrom(type) && comparison.right.isAssignableFrom(type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns true if a test can have different results for two collection classes.
+    boolean distinguishes(Class<?> first, Class<?> second) {
+        return readsCollectionClass
+                || testedCollectionTypes.stream()
+                        .anyMatch(it -> it.isAssignableFrom(first) != it.isAssignableFrom(second));
+    }
+
+    boolean readsCollectionClass() {
+        return readsCollectionClass;
+    }
+
+    boolean looksUpNull() {
+        return looksUpNull;
+    }
+
+    /// Returns true if the model may depend on how some collection is implemented.
+    boolean examinesCollections() {
+        return readsCollectionClass || looksUpNull || !testedCollectionTypes.isEmpty();
+    }
+}

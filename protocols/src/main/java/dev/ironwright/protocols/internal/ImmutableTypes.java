@@ -1,0 +1,41 @@
+package dev.ironwright.protocols.internal;
+
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Table;
+import com.google.common.reflect.TypeToken;
+
+import java.util.Collection;
+import java.util.Map;
+
+/// Recognizes the container classes that their libraries declare to be immutable.
+public final class ImmutableTypes {
+
+    private ImmutableTypes() {}
+
+    /// Returns true for collections, maps, multimaps and tables.
+    public static boolean isContainer(Class<?> type) {
+        return Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type)
+                || Multimap.class.isAssignableFrom(type)
+                || Table.class.isAssignableFrom(type);
+    }
+
+    /// Returns true for the containers of PCollections, and for containers of any library that
+    /// have a supertype named `Immutable…` or `Persistent…`.
+    public static boolean isImmutableContainer(Class<?> type) {
+        return isContainer(type)
+                && TypeToken.of(type).getTypes().rawTypes().stream()
+                        .anyMatch(supertype ->
+                                supertype.getPackageName().equals("org.pcollections")
+                                        || supertype.getSimpleName().startsWith("Immutable")
+                                        || supertype.getSimpleName().startsWith("Persistent"));
+    }
+
+    /// Returns true for a class that belongs to neither the JDK, Guava nor the modelling API.
+    public static boolean isThirdParty(Class<?> type) {
+        var name = type.getName();
+        return !name.startsWith("java.")
+                && !name.startsWith("com.google.common.")
+                && !name.startsWith("dev.ironwright.protocols.internal.");
+    }
+}
