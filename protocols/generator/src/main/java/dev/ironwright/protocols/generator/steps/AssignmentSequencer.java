@@ -45,7 +45,11 @@ final class AssignmentSequencer {
                                 + safeAssignment.get().rightHandSide()
                                 + ";");
             } else {
-                moveToTemporary(pendingAssignments.getFirst());
+                moveToTemporary(
+                        pendingAssignments.stream()
+                                .filter(this::readsPendingField)
+                                .findFirst()
+                                .orElseThrow());
             }
         }
         temporaryDeclarations.addAll(assignmentStatements);
@@ -60,23 +64,26 @@ final class AssignmentSequencer {
                         otherAssignment.readFields().contains(assignment.fieldName()));
     }
 
-    private void moveToTemporary(Assignment firstAssignment) {
+    private boolean readsPendingField(Assignment assignment) {
+        return pendingFieldNames().stream()
+                .anyMatch(name ->
+                        !name.equals(assignment.fieldName())
+                                && assignment.readFields().contains(name));
+    }
+
+    private void moveToTemporary(Assignment assignment) {
         var temporaryName =
-                Names.pick(
-                        pendingFieldNames(),
-                        "next" + Names.capitalized(firstAssignment.fieldName()));
+                Names.pick(pendingFieldNames(), "next" + Names.capitalized(assignment.fieldName()));
         temporaryDeclarations.add(
                 "%s %s = %s;"
                         .formatted(
-                                firstAssignment.typeName(),
-                                temporaryName,
-                                firstAssignment.rightHandSide()));
+                                assignment.typeName(), temporaryName, assignment.rightHandSide()));
         pendingAssignments.set(
-                0,
+                pendingAssignments.indexOf(assignment),
                 new Assignment(
-                        firstAssignment.fieldName(),
-                        firstAssignment.leftHandSide(),
-                        firstAssignment.typeName(),
+                        assignment.fieldName(),
+                        assignment.leftHandSide(),
+                        assignment.typeName(),
                         temporaryName,
                         Set.of()));
     }
