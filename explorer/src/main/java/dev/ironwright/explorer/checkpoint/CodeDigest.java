@@ -9,9 +9,11 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.IdentityUses;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Model;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -122,14 +124,30 @@ final class CodeDigest {
     private static ClassDigest digestClass(ClassLoader loader, String className) {
         try {
             return ClassFiles.read(loader, className)
-                    .map(CodeDigest::digestClassFile)
+                    .map(classFile ->
+                            digestClassFile(
+                                    classFile, hasValueSemantics(classFile, loader, className)))
                     .orElse(MISSING_CLASS_DIGEST);
         } catch (UncheckedIOException | IllegalArgumentException _) {
             return UNCACHEABLE_DIGEST;
         }
     }
 
-    private static ClassDigest digestClassFile(byte[] classFile) {
+    /// Returns true if the loader redirects `==` or hash codes in a class. Earlier versions did not,
+    /// so their results must be rechecked.
+    private static boolean hasValueSemantics(
+            byte[] classFile, ClassLoader loader, String className) {
+        if (!IdentityUses.areIn(ClassFile.of().parse(classFile), loader)) {
+            return false;
+        }
+        try (var rewrittenClassFile = loader.getResourceAsStream(className + ".rewritten")) {
+            return rewrittenClassFile != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ClassDigest digestClassFile(byte[] classFile, boolean hasValueSemantics) {
         var strippedBytecode =
                 DEBUG_INFO_STRIPPER.transformClass(
                         DEBUG_INFO_STRIPPER.parse(classFile), ClassTransform.ACCEPT_ALL);
@@ -141,8 +159,9 @@ final class CodeDigest {
         }
         var referencedClasses = ClassFiles.referencedClasses(classWithoutDebugInfo);
         referencedClasses.removeIf(ModelClassIndex::isPlatformClass);
+        var hasher = Hashing.sha256().newHasher().putBytes(strippedBytecode);
         return new ClassDigest(
-                Hashing.sha256().hashBytes(strippedBytecode),
+                (hasValueSemantics ? hasher.putBoolean(true) : hasher).hash(),
                 List.copyOf(referencedClasses),
                 false);
     }

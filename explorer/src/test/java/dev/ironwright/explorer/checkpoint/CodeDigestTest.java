@@ -3,6 +3,8 @@ package dev.ironwright.explorer.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +91,30 @@ class CodeDigestTest {
         assertEquals(
                 Optional.of("fff32c39f92cc6200ffe2f4495fcfe2dfe2735b202ce8c0c2b673ed4f9cd1bc1"),
                 digest());
+    }
+
+    /// Earlier versions compared these references by identity.
+    private record ComparesReferences(Object left, Object right) {
+        @SuppressWarnings({"ReferenceEquality", "UnusedMethod"}) // Only its code is read.
+        boolean isSame() {
+            return left == right;
+        }
+    }
+
+    @Test
+    void rewrittenClassChangesTheDigestOnlyIfItComparesReferences() {
+        var releasedDigest = digest();
+        files.put("util/Sums.rewritten", new byte[0]);
+        assertEquals(releasedDigest, digest());
+
+        var type = ComparesReferences.class;
+        files.put(
+                "util/Sums.class",
+                ClassFiles.read(type.getClassLoader(), ClassFiles.internalName(type))
+                        .orElseThrow());
+        var digestWithValueSemantics = digest();
+        files.remove("util/Sums.rewritten");
+        assertNotEquals(digestWithValueSemantics, digest());
     }
 
     @ParameterizedTest

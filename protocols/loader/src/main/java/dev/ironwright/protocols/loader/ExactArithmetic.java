@@ -3,6 +3,7 @@ package dev.ironwright.protocols.loader;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 
+import dev.ironwright.protocols.internal.bytecode.IdentityUses;
 import dev.ironwright.protocols.loader.internal.instrument.ExactCallRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.StableCollectionRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.ValueSemantics;
@@ -31,7 +32,9 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Rewrites a model's bytecode so that integer overflow throws an `ArithmeticException`.
 ///
@@ -75,6 +78,11 @@ public final class ExactArithmetic {
     ///     their common superclasses
     /// For internal use; this member is not public API.
     public static byte[] in(byte[] classFile, ClassLoader classLoader) {
+        return rewriteClass(classFile, classLoader, true);
+    }
+
+    private static byte[] rewriteClass(
+            byte[] classFile, ClassLoader classLoader, boolean appliesValueSemantics) {
         var hierarchyResolver =
                 ClassHierarchyResolver.ofResourceParsing(classLoader)
                         .orElse(ClassHierarchyResolver.defaultResolver())
@@ -83,7 +91,9 @@ public final class ExactArithmetic {
                 ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchyResolver));
         var stabilizedBytes =
                 StableCollectionRewriter.rewrite(
-                        ValueSemantics.in(classFile, classFileContext, classLoader),
+                        appliesValueSemantics
+                                ? ValueSemantics.in(classFile, classFileContext, classLoader)
+                                : classFile,
                         classFileContext);
         var classModel = classFileContext.parse(stabilizedBytes);
         return classModel.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
@@ -101,22 +111,42 @@ public final class ExactArithmetic {
                             new URLClassLoader(
                                     classPathUrls, ExactArithmetic.class.getClassLoader());
                     var files = Files.walk(Path.of(folder))) {
-                for (var path : files.filter(file -> file.toString().endsWith(".class")).toList()) {
-                    rewriteFile(path, classLoader);
+                var paths = files.filter(file -> file.toString().endsWith(".class")).toList();
+                // Registering constants that nothing compares would needlessly change the code
+                // digests of checkpoints.
+                boolean usesIdentity = usesIdentity(paths, classLoader);
+                for (var path : paths) {
+                    rewriteFile(path, bytes -> rewriteClass(bytes, classLoader, usesIdentity));
                 }
             }
         }
     }
 
-    private static void rewriteFile(Path path, ClassLoader classLoader) throws IOException {
-        var name = path.getFileName().toString();
-        var originalCopy = path.resolveSibling(name.replaceFirst("class$", "compiled"));
+    private static boolean usesIdentity(List<Path> classFiles, ClassLoader classLoader)
+            throws IOException {
+        for (var path : classFiles) {
+            var original = Files.exists(originalCopyOf(path)) ? originalCopyOf(path) : path;
+            if (IdentityUses.areIn(ClassFile.of().parse(original), classLoader)
+                    || IdentityUses.areIn(ClassFile.of().parse(path), classLoader)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Path originalCopyOf(Path classFile) {
+        return classFile.resolveSibling(
+                classFile.getFileName().toString().replaceFirst("class$", "compiled"));
+    }
+
+    private static void rewriteFile(Path path, UnaryOperator<byte[]> rewriter) throws IOException {
+        var originalCopy = originalCopyOf(path);
         var oldBytes = Files.readAllBytes(path);
         if (Files.exists(originalCopy)
-                && Arrays.equals(oldBytes, in(Files.readAllBytes(originalCopy), classLoader))) {
+                && Arrays.equals(oldBytes, rewriter.apply(Files.readAllBytes(originalCopy)))) {
             return;
         }
-        var newBytes = in(oldBytes, classLoader);
+        var newBytes = rewriter.apply(oldBytes);
         if (Arrays.equals(oldBytes, newBytes)) {
             Files.deleteIfExists(originalCopy);
         } else {

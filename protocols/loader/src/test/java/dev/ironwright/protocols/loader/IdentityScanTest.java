@@ -90,12 +90,16 @@ class IdentityScanTest {
     @Test
     void roleInTheWrongCaseIsRejectedWithItsLine() {
         var source =
-                ModelText.with("", "static HostId first() { return new HostId(\"Host\", 0); }");
+                ModelText.with(
+                        "",
+                        "static HostId first() { return java.util.List.of(\n"
+                                + " new HostId(\"Host\", 0)).get(0); }");
         var errors = ModelText.mistakesIn(source);
         assertEquals(1, errors.size());
         var error = errors.getFirst();
         assertTrue(error.usualCause().startsWith("Write \"host\""), error::toString);
-        assertTrue(source.text().lines().toList().get(error.site().line() - 1).contains("first()"));
+        assertTrue(
+                source.text().lines().toList().get(error.site().line() - 1).contains("new HostId"));
     }
 
     @Test

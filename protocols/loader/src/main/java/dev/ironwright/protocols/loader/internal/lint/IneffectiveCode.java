@@ -16,11 +16,11 @@ record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean
 
     /// @param isWellFormed whether the classes form a model, which some of the checks need
     static List<IneffectiveCode> in(
-            ModelClasses classes, ReachableCode code, boolean isWellFormed) {
+            ModelClasses classes, ReachableCode code, Sources sources, boolean isWellFormed) {
         return Streams.concat(
                         new DiscardedResults(code).findDiscardedResults(),
                         new LocalDeclarationCheck(code).findLocalDeclarations(classes.allClasses()),
-                        isWellFormed ? RoleLiterals.find(classes, code) : Stream.empty())
+                        isWellFormed ? RoleLiterals.find(classes, code, sources) : Stream.empty())
                 .distinct()
                 .toList();
     }

@@ -40,7 +40,8 @@ public record ModelErrorScan(List<Mistake> errors, List<Diagnostic> warnings) {
         errors.addAll(bytecodeScan.errors());
         warnings.addAll(bytecodeScan.warnings());
         warnings.addAll(ReferenceComparisons.warnings(classes, reachableCode, sources));
-        for (var ineffectiveCode : IneffectiveCode.in(classes, reachableCode, isWellFormed)) {
+        for (var ineffectiveCode :
+                IneffectiveCode.in(classes, reachableCode, sources, isWellFormed)) {
             if (ineffectiveCode.canHideViolation()) {
                 errors.add(ineffectiveCode.toError());
             } else {

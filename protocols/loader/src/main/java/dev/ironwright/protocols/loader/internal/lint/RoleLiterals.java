@@ -4,6 +4,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.OperandStack;
+import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -14,6 +15,7 @@ import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds misspelt roles in `new HostId("…", …)`. Such an id equals that of no host.
@@ -22,11 +24,13 @@ import java.util.stream.Stream;
 /// warning, because it may be a placeholder such as "none".
 final class RoleLiterals {
 
+    private static final int MAX_STATEMENT_LINES = 10;
+
     private record RoleLiteral(String name, Mistake.Site site) {}
 
     private RoleLiterals() {}
 
-    static Stream<IneffectiveCode> find(ModelClasses classes, ReachableCode code) {
+    static Stream<IneffectiveCode> find(ModelClasses classes, ReachableCode code, Sources sources) {
         var literals = new ArrayList<RoleLiteral>();
         for (var type : classes.allClasses().stream().filter(code::isClassUsed).toList()) {
             ClassFiles.parse(type)
@@ -51,18 +55,32 @@ final class RoleLiterals {
                 .filter(literal -> !roles.contains(literal.name))
                 .flatMap(literal ->
                         ClosestName.findClosest(literal.name, roles)
-                                .map(role -> misspelling(literal, role))
+                                .map(role -> misspelling(literal, role, sources))
                                 .stream());
     }
 
-    private static IneffectiveCode misspelling(RoleLiteral literal, String role) {
+    private static IneffectiveCode misspelling(RoleLiteral literal, String role, Sources sources) {
         return new IneffectiveCode(
-                literal.site,
+                exactSite(literal, sources),
                 "no host has the role \"%s\", so this HostId equals no host's id"
                         .formatted(literal.name),
                 "Write \"%s\": a role is named after its state class, with a lowercase first letter."
                         .formatted(role),
                 role.equalsIgnoreCase(literal.name));
+    }
+
+    /// Finds the line of the literal itself; bytecode has only that of its statement.
+    private static Mistake.Site exactSite(RoleLiteral literal, Sources sources) {
+        var site = literal.site;
+        var lines = sources.locate(site).map(span -> span.file().lines()).orElse(List.of());
+        int line =
+                IntStream.rangeClosed(
+                                Math.max(1, site.line()),
+                                Math.min(lines.size(), site.line() + MAX_STATEMENT_LINES))
+                        .filter(number -> lines.get(number - 1).contains('"' + literal.name + '"'))
+                        .findFirst()
+                        .orElse(site.line());
+        return new Mistake.Site(site.type(), site.member(), line, site.action(), site.state());
     }
 
     private static void addLiterals(Class<?> type, MethodModel method, List<RoleLiteral> literals) {
