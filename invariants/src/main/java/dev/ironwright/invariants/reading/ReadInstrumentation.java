@@ -6,7 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
-import dev.ironwright.protocols.internal.ModelConstants;
+import dev.ironwright.protocols.internal.bytecode.ModelConstants;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.lang.classfile.ClassFile;

@@ -5,10 +5,10 @@ import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
-import dev.ironwright.protocols.internal.ModelConstants;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.HashReplacements;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
+import dev.ironwright.protocols.internal.bytecode.ModelConstants;
 import dev.ironwright.protocols.internal.bytecode.ValueComparisons;
 import dev.ironwright.protocols.internal.collect.ValueHash;
 

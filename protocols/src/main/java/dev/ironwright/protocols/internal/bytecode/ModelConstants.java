@@ -1,8 +1,7 @@
-package dev.ironwright.protocols.internal;
+package dev.ironwright.protocols.internal.bytecode;
 
 import com.google.common.collect.MapMaker;
 
-import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.internal.collect.ValueEquality;
 
 import org.jspecify.annotations.Nullable;
