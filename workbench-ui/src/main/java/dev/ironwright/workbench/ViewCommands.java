@@ -57,23 +57,6 @@ record ViewCommands(
                         Feather.MONITOR,
                         List.of("Shift+F11"),
                         windowActions::togglePresentationMode);
-        var editCommands =
-                List.of(
-                        new Command(
-                                "Find in the source",
-                                Feather.SEARCH,
-                                List.of("Shortcut+F"),
-                                windowActions::findInSource),
-                        new Command(
-                                "Replace in the source",
-                                Feather.EDIT_2,
-                                List.of("Shortcut+H"),
-                                windowActions::replaceInSource),
-                        new Command(
-                                "Rename symbol",
-                                Feather.EDIT_3,
-                                List.of("F2"),
-                                windowActions::renameSymbol));
         var findCommands =
                 List.of(
                         new Command(
@@ -95,7 +78,7 @@ record ViewCommands(
         var closeWindow =
                 new Command("Close the window", Feather.X, List.of(), windowActions::closeWindow);
         return new ViewCommands(
-                editCommands,
+                editCommands(windowActions),
                 findCommands,
                 zoomCommands(appearance),
                 toggleLibrary,
@@ -103,6 +86,25 @@ record ViewCommands(
                 toggleFullScreen,
                 togglePresentation,
                 closeWindow);
+    }
+
+    private static List<Command> editCommands(WindowActions windowActions) {
+        return List.of(
+                new Command(
+                        "Find in the source",
+                        Feather.SEARCH,
+                        List.of("Shortcut+F"),
+                        windowActions::findInSource),
+                new Command(
+                        "Replace in the source",
+                        Feather.EDIT_2,
+                        List.of("Shortcut+H"),
+                        windowActions::replaceInSource),
+                new Command(
+                        "Rename symbol",
+                        Feather.EDIT_3,
+                        List.of("F2"),
+                        windowActions::renameSymbol));
     }
 
     private static List<Command> zoomCommands(Appearance appearance) {

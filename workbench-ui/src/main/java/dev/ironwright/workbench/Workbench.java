@@ -1,27 +1,15 @@
 package dev.ironwright.workbench;
 
-import atlantafx.base.theme.Styles;
-
 import com.google.common.base.Suppliers;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.bounds.BoundsView;
-import dev.ironwright.workbench.claims.ClaimsPage;
-import dev.ironwright.workbench.claims.InductionView;
-import dev.ironwright.workbench.claims.InferenceView;
-import dev.ironwright.workbench.cluster.ClusterView;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
 import dev.ironwright.workbench.controls.TextSelection;
-import dev.ironwright.workbench.explore.ExploreContext;
-import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.library.LibraryView;
 import dev.ironwright.workbench.library.StartPage;
 import dev.ironwright.workbench.notices.NoticesView;
-import dev.ironwright.workbench.picture.DiagramViews;
 import dev.ironwright.workbench.questions.ConfirmationDialogView;
-import dev.ironwright.workbench.run.SearchView;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.theme.Appearance;
@@ -36,7 +24,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
-import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.BorderPane;
@@ -49,7 +36,6 @@ import javafx.stage.WindowEvent;
 import javafx.util.Duration;
 
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The root view of the main window: toolbar, protocol library, status banner and pages.
@@ -98,8 +84,9 @@ public final class Workbench implements ViewCommands.WindowActions {
                         commands.fileCommands().openFile().createIconButton(),
                         commands.fileCommands().openFolder().createIconButton());
         libraryView.setMinWidth(180);
-        traceViewSupplier = Suppliers.memoize(() -> createTracePage(appearance, choosers));
-        mainSplitPane.getItems().setAll(libraryView, createCenterPane(appearance, choosers));
+        var pageFactory = new PageFactory(viewModel, commands, sourceView, appearance, choosers);
+        traceViewSupplier = Suppliers.memoize(pageFactory::createTracePage);
+        mainSplitPane.getItems().setAll(libraryView, createCenterPane(pageFactory));
         mainSplitPane.getStyleClass().add("columns");
         Panes.setFirstItemWidth(mainSplitPane, libraryView, LIBRARY_WIDTH);
         root.getStyleClass().add("workbench");
@@ -118,10 +105,6 @@ public final class Workbench implements ViewCommands.WindowActions {
                 new ScaledPane(root, appearance.zoomFactorProperty(), appearance::setZoomFactor);
         appearance.applyStyleSheets(scaledRoot);
         viewModel.library().loadProtocols();
-    }
-
-    private Consumer<ExportableContent<?>> drawingSaver(FileChoosers choosers) {
-        return drawing -> viewModel.diagramExporter().save(drawing, choosers);
     }
 
     public Parent root() {
@@ -261,13 +244,13 @@ public final class Workbench implements ViewCommands.WindowActions {
         }
     }
 
-    private Node createCenterPane(Appearance appearance, FileChoosers choosers) {
-        var explorePage = Suppliers.memoize(() -> createExplorePage(appearance, choosers));
-        var searchPage = Suppliers.memoize(() -> createSearchPage(appearance, choosers));
-        var claimsPage = Suppliers.memoize(this::createClaimsPage);
-        var clusterPage = Suppliers.memoize(() -> createClusterPage(appearance));
+    private Node createCenterPane(PageFactory pageFactory) {
+        var explorePage = Suppliers.memoize(pageFactory::createExplorePage);
+        var searchPage = Suppliers.memoize(pageFactory::createSearchPage);
+        var claimsPage = Suppliers.memoize(pageFactory::createClaimsPage);
+        var clusterPage = Suppliers.memoize(pageFactory::createClusterPage);
         var startPage = createStartPage();
-        var modelPage = createModelPage();
+        var modelPage = pageFactory.createModelPage();
         var pageStack = new StackPane();
         viewModel
                 .pageProperty()
@@ -351,114 +334,5 @@ public final class Workbench implements ViewCommands.WindowActions {
             isLibraryAutoHidden = true;
             toggleLibrary();
         }
-    }
-
-    private TraceView createTracePage(Appearance appearance, FileChoosers choosers) {
-        return new TraceView(
-                viewModel.trace(),
-                appearance.palette(),
-                commands.fileCommands().compareWithStoredTrace(),
-                DiagramViews.createDiagrams(
-                        viewModel.diagrams(), appearance.palette(), drawingSaver(choosers)),
-                SearchTabs.atomicStepsTab(viewModel, commands),
-                commands.fileCommands().saveTrace(),
-                commands.navigationCommands().exploreFromHere(),
-                commands.navigationCommands().searchFromHere(),
-                commands.viewCommands().togglePresentation());
-    }
-
-    private ExploreView createExplorePage(Appearance appearance, FileChoosers choosers) {
-        return new ExploreView(
-                viewModel.explore(),
-                appearance.palette(),
-                choosers,
-                viewModel.library().protocolsProperty(),
-                new ExploreContext(
-                        viewModel.manualExploration().isOutdated(),
-                        viewModel.manualExploration()::beginExploration,
-                        viewModel.manualExploration()::replayOnEditedModel,
-                        commands.navigationCommands().searchFromHere(),
-                        DiagramViews.createDiagrams(
-                                viewModel.explore().diagrams(),
-                                appearance.palette(),
-                                drawingSaver(choosers))));
-    }
-
-    private SearchView createSearchPage(Appearance appearance, FileChoosers choosers) {
-        var tabs =
-                SearchTabs.createAnalysisTabs(
-                        viewModel, commands, sourceView, drawingSaver(choosers));
-        var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
-        viewModel
-                .analyses()
-                .mutationTesting()
-                .isBusy()
-                .subscribe(isBusy -> {
-                    if (isBusy) {
-                        page.collapseChart();
-                    }
-                });
-        return page;
-    }
-
-    private ClaimsPage createClaimsPage() {
-        var inductionView =
-                new InductionView(
-                        viewModel.claims().induction(),
-                        viewModel.claimActions()::checkInduction,
-                        viewModel::openTrace);
-        var claimActions = viewModel.claimActions();
-        var inferenceView =
-                new InferenceView(
-                        viewModel.claims().inference(),
-                        claimActions::inferLemmas,
-                        claimActions::insertLemmas,
-                        claimActions.isSourceEditable(),
-                        viewModel::openTrace);
-        var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
-        checkSelectedButton.setId("check-claim");
-        var checkAllButton = commands.runCommands().checkAllClaims().createButton();
-        checkAllButton.setId("check-claims");
-        return new ClaimsPage(
-                viewModel.claims(),
-                viewModel::openTrace,
-                inductionView,
-                inferenceView,
-                checkSelectedButton,
-                checkAllButton);
-    }
-
-    private ClusterView createClusterPage(Appearance appearance) {
-        var startButton = commands.runCommands().startCluster().createButton();
-        startButton.setId("start-cluster");
-        startButton.getStyleClass().add(Styles.ACCENT);
-        var followLogsButton = commands.runCommands().followLogs().createButton();
-        followLogsButton.setId("follow-logs");
-        var stopButton = commands.runCommands().stopCluster().createButton();
-        stopButton.setId("end-cluster");
-        return new ClusterView(
-                viewModel.cluster(),
-                appearance.palette(),
-                commands.navigationCommands().exploreFromHere(),
-                viewModel::openTrace,
-                startButton,
-                followLogsButton,
-                stopButton);
-    }
-
-    private SplitPane createModelPage() {
-        var boundsView =
-                new BoundsView(viewModel.form(), viewModel.runDisabledReason(), runButton());
-        boundsView.setMinWidth(270);
-        var page = new SplitPane(sourceView, boundsView);
-        Panes.setLastItemWidth(page, boundsView, 310);
-        return page;
-    }
-
-    private Button runButton() {
-        var button = commands.runCommands().startSearch().createButton();
-        button.getStyleClass().add(Styles.ACCENT);
-        button.setId("run");
-        return button;
     }
 }

@@ -126,6 +126,7 @@ record WorkbenchCommands(
 
         static RunCommands of(WorkbenchViewModel workbench, FileChoosers choosers) {
             var searchRun = workbench.searchRun();
+            var claimActions = workbench.claimActions();
             return new RunCommands(
                     new Command(
                             "Run",
@@ -149,19 +150,14 @@ record WorkbenchCommands(
                             "Check the claim",
                             Feather.CHECK,
                             List.of("F7"),
-                            workbench.claimActions().canCheck(),
-                            () ->
-                                    runOnClaimsPage(
-                                            workbench,
-                                            workbench.claimActions()::checkSelectedClaim)),
+                            claimActions.canCheck(),
+                            () -> runOnClaimsPage(workbench, claimActions::checkSelectedClaim)),
                     new Command(
                             "Check all claims",
                             Feather.CHECK_SQUARE,
                             List.of("Shift+F7"),
-                            workbench.claimActions().canCheck(),
-                            () ->
-                                    runOnClaimsPage(
-                                            workbench, workbench.claimActions()::checkAllClaims)),
+                            claimActions.canCheck(),
+                            () -> runOnClaimsPage(workbench, claimActions::checkAllClaims)),
                     new Command(
                             "Estimate the size",
                             Feather.BAR_CHART_2,
@@ -181,12 +177,16 @@ record WorkbenchCommands(
                             workbench.cluster().canStart(),
                             workbench.runActions()::startCluster),
                     followLogsCommand(workbench, choosers),
-                    new Command(
-                            "Stop the cluster",
-                            Feather.POWER,
-                            List.of("Shift+F10"),
-                            workbench.cluster().isRunning(),
-                            workbench.cluster()::stop));
+                    stopClusterCommand(workbench));
+        }
+
+        private static Command stopClusterCommand(WorkbenchViewModel workbench) {
+            return new Command(
+                    "Stop the cluster",
+                    Feather.POWER,
+                    List.of("Shift+F10"),
+                    workbench.cluster().isRunning(),
+                    workbench.cluster()::stop);
         }
 
         private static Command followLogsCommand(

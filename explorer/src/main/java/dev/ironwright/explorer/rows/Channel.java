@@ -235,7 +235,7 @@ public final class Channel {
             var packetNumbers = new int[messageIds.length()];
             Arrays.setAll(packetNumbers, i -> packetNumberOf(messageIds.get(i)));
             Arrays.sort(packetNumbers);
-            return packetNumbersByMessageList.add(withoutDuplicates(packetNumbers));
+            return packetNumbersByMessageList.add(MessageIds.withoutDuplicates(packetNumbers));
         }
     }
 
@@ -303,7 +303,8 @@ public final class Channel {
                     ImmutableIntArray.builder(oldMessageIds.length() + sentMessageIds.length());
             int newContentId =
                     internContent(
-                            normalizeMessageIds(
+                            MessageIds.normalize(
+                                    network,
                                     combinedContent
                                             .addAll(oldMessageIds)
                                             .addAll(sentMessageIds)
@@ -324,28 +325,6 @@ public final class Channel {
             }
             return bundleHash;
         }
-    }
-
-    /// Normalizes a list of sent message ids, so that equivalent channel contents are equal.
-    /// Sorts the ids unless the network is ordered, and removes repeats if the network
-    /// duplicates packets. Overwrites the array.
-    private ImmutableIntArray normalizeMessageIds(int[] sentMessageIds) {
-        if (!network.ordered()) {
-            Arrays.sort(sentMessageIds);
-        }
-        return ImmutableIntArray.copyOf(
-                network.consumes() ? sentMessageIds : withoutDuplicates(sentMessageIds));
-    }
-
-    /// Removes adjacent duplicates. Overwrites the array.
-    private static int[] withoutDuplicates(int[] sortedIds) {
-        int distinctCount = 0;
-        for (int messageId : sortedIds) {
-            if (distinctCount == 0 || sortedIds[distinctCount - 1] != messageId) {
-                sortedIds[distinctCount++] = messageId;
-            }
-        }
-        return Arrays.copyOf(sortedIds, distinctCount);
     }
 
     /// Returns the cached content after a deliverable message is received, or [PairMap#ABSENT].
@@ -407,7 +386,8 @@ public final class Channel {
     public int contentOf(List<Message> sentMessages) {
         synchronized (tablesLock) {
             return internContent(
-                    normalizeMessageIds(sentMessages.stream().mapToInt(this::message).toArray()));
+                    MessageIds.normalize(
+                            network, sentMessages.stream().mapToInt(this::message).toArray()));
         }
     }
 
@@ -454,7 +434,7 @@ public final class Channel {
         if (network.ordered()) {
             return messageIds.subArray(0, Math.min(1, messageIds.length())).toArray();
         }
-        var deliverableIds = withoutDuplicates(messageIds.toArray());
+        var deliverableIds = MessageIds.withoutDuplicates(messageIds.toArray());
         int deliverableCount = 0;
         for (int messageId : deliverableIds) {
             if (packetsByMessageId.get(messageId).numberedPacket.receivable()) {
@@ -518,7 +498,7 @@ public final class Channel {
     public int contentOfBundle(int messageListId) {
         synchronized (tablesLock) {
             return internContent(
-                    normalizeMessageIds(messageListsById.get(messageListId).toArray()));
+                    MessageIds.normalize(network, messageListsById.get(messageListId).toArray()));
         }
     }
 

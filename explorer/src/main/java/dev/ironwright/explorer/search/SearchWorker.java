@@ -46,6 +46,7 @@ public class SearchWorker {
     private CachedSuccessorFinder cachedSuccessorFinder;
     private SuccessorFinder successorFinder;
     private Monitor claimMonitor;
+    private @Nullable StepClaimChecker stepClaimChecker;
     final int[][] parentStates;
     protected final long[] parentStateNumbers;
     private int parentCount;
@@ -251,12 +252,7 @@ public class SearchWorker {
         beforeExpansion(state);
         long parentKey = currentStateKey(parentIndex, fingerprint);
         if (hasStepClaims) {
-            successor.fixPredecessor(true);
-            try {
-                checkStepClaims(parentIndex);
-            } finally {
-                successor.fixPredecessor(false);
-            }
+            currentStepClaimChecker().checkStepsFrom(state, parentStateNumbers[parentIndex]);
         }
         int firstTransitionIndex = 0;
         for (int i = 0; i < enabledTransitions.groupCount(); i++) {
@@ -275,6 +271,19 @@ public class SearchWorker {
                 findings.recordDeadlock(parentStateNumbers[parentIndex]);
             }
         }
+    }
+
+    private StepClaimChecker currentStepClaimChecker() {
+        if (stepClaimChecker == null || !stepClaimChecker.isFor(claimMonitor, successor)) {
+            stepClaimChecker =
+                    new StepClaimChecker(
+                            transitionTables,
+                            findings,
+                            enabledTransitions,
+                            claimMonitor,
+                            successor);
+        }
+        return stepClaimChecker;
     }
 
     /// Returns the state's current key, which may differ from its checkpointed key.
@@ -326,95 +335,6 @@ public class SearchWorker {
                         parentStates[parentIndex],
                         cachedTransitions.rowAt(indexInGroup),
                         cachedTransitions.transition(indexInGroup));
-    }
-
-    private void checkStepClaims(int parentIndex) {
-        int stepContextId = claimMonitor.stepContext(parentStates[parentIndex]);
-        boolean stutteringAllowed =
-                claimMonitor.allowsStuttering(stepContextId, parentStates[parentIndex]);
-        var passedEventBits =
-                stutteringAllowed && stepContextId != Monitor.NONE
-                        ? claimMonitor.rightEvents(stepContextId)
-                        : Monitor.NO_EVENTS;
-        int firstTransitionIndex = 0;
-        for (int i = 0; i < enabledTransitions.groupCount(); i++) {
-            var transitionGroup = enabledTransitions.groupAt(i);
-            if (!stutteringAllowed && transitionGroup instanceof Bundle cachedTransitions) {
-                checkAllTransitions(parentIndex, cachedTransitions, firstTransitionIndex);
-            } else {
-                for (int indexInGroup = 0; indexInGroup < transitionGroup.moves(); indexInGroup++) {
-                    int eventBit = transitionGroup.event(indexInGroup) + 1;
-                    if (eventBit == 0
-                            || eventBit >>> 6 >= passedEventBits.length
-                            || (passedEventBits[eventBit >>> 6] >>> eventBit & 1) == 0) {
-                        checkAndCacheTransition(
-                                parentIndex,
-                                stepContextId,
-                                stutteringAllowed,
-                                transitionGroup,
-                                indexInGroup,
-                                firstTransitionIndex);
-                    }
-                }
-            }
-            firstTransitionIndex += transitionGroup.size();
-        }
-    }
-
-    private void checkAllTransitions(
-            int parentIndex, Bundle cachedTransitions, int firstTransitionIndex) {
-        int transitionIndex = firstTransitionIndex;
-        for (var transitionRow : cachedTransitions.allRows()) {
-            for (int indexInRow = 0; indexInRow < transitionRow.size(); indexInRow++) {
-                transitionTables.apply(
-                        parentStates[parentIndex], transitionRow, indexInRow, successor);
-                var _ = satisfiesStepClaims(parentIndex, transitionIndex++, false);
-            }
-        }
-    }
-
-    private void checkAndCacheTransition(
-            int parentIndex,
-            int stepContextId,
-            boolean stutteringAllowed,
-            Moves transitionGroup,
-            int indexInGroup,
-            int firstTransitionIndex) {
-        transitionTables.apply(parentStates[parentIndex], transitionGroup, indexInGroup, successor);
-        boolean stepClaimsHold =
-                satisfiesStepClaims(
-                        parentIndex,
-                        firstTransitionIndex + transitionGroup.ordinalAt(indexInGroup),
-                        stutteringAllowed);
-        if (stepClaimsHold
-                && stepContextId != Monitor.NONE
-                && transitionGroup.event(indexInGroup) >= 0) {
-            claimMonitor.right(stepContextId, transitionGroup.event(indexInGroup));
-        }
-    }
-
-    /// Checks the step claims on the transition to the successor state [#successor]. Returns false
-    /// if the transition violates a claim or a claim throws.
-    private boolean satisfiesStepClaims(
-            int parentIndex, int transitionIndex, boolean stutteringAllowed) {
-        try {
-            int claimIndex =
-                    stutteringAllowed
-                            ? claimMonitor.changeViolation(successor)
-                            : claimMonitor.stepViolation(successor);
-            if (claimIndex != Monitor.NONE) {
-                findings.recordViolations(
-                        claimIndex,
-                        claimMonitor,
-                        successor,
-                        parentStateNumbers[parentIndex],
-                        transitionIndex);
-            }
-            return claimIndex == Monitor.NONE;
-        } catch (MistakeException e) {
-            recordFailure(e, parentIndex, transitionIndex);
-            return false;
-        }
     }
 
     private void recordFailure(MistakeException thrown, int parentIndex, int transitionIndex) {

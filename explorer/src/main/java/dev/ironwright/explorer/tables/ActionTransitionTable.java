@@ -6,7 +6,6 @@ import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.explorer.rows.RowSource;
-import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.explorer.tables.InboxActions.HostInboxAction;
 import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.explorer.tables.TransitionAppender.TransitionSource;
@@ -19,10 +18,8 @@ import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Looks up the transitions of a model's actions by the ids of their inputs, building each
 /// [Row] on first use.
@@ -36,20 +33,20 @@ final class ActionTransitionTable {
     private final ActionResultCache actionResultCache;
     private final TransitionAppender transitionAppender;
     private final Instance instance;
-    private final int[][] localActionsByHost;
+    final int[][] localActionsByHost;
     private final DeliveryTransitions deliveryTransitions;
-    private final int[][] sharedActionsByHost;
-    private final int[] hostsWithLocalActions;
-    private final int[] hostsWithSharedActions;
+    final int[][] sharedActionsByHost;
+    final int[] hostsWithLocalActions;
+    final int[] hostsWithSharedActions;
     final RowMap[] localRowsByHost;
     final RowMap[] sharedRowsByHost;
     final RowMap sharedOnlyRows = new RowMap();
 
-    private final int[] sharedOnlyActions;
+    final int[] sharedOnlyActions;
     final List<HostStatesInterner> hostsReaders;
     final HostInboxAction[] inboxActions;
     final List<HostPair> hostPairs;
-    private final TransitionRowStore transitionRows;
+    private final TransitionRowStore rowStore;
     private final int clockTick;
 
     /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
@@ -57,13 +54,13 @@ final class ActionTransitionTable {
     ActionTransitionTable(
             Tables transitionTables,
             ActionResultCache actionResultCache,
-            TransitionRowStore transitionRows,
+            TransitionRowStore rowStore,
             int clockTick,
             List<HostStatesInterner> hostsReaders) {
         this.transitionTables = transitionTables;
         this.actionResultCache = actionResultCache;
         transitionAppender = new TransitionAppender(transitionTables, actionResultCache);
-        this.transitionRows = transitionRows;
+        this.rowStore = rowStore;
         this.clockTick = clockTick;
         instance = transitionTables.instance();
         localActionsByHost =
@@ -114,6 +111,7 @@ final class ActionTransitionTable {
     /// See [Tables#rowsOf].
     int lookUpRows(int[] state, Row[] rowBuffer) {
         int rowCount = 0;
+        int sharedSlot = transitionTables.sharedSlot();
         for (int hostIndex : hostsWithLocalActions) {
             rowBuffer[rowCount++] = localRow(hostIndex, state[hostIndex]);
         }
@@ -132,21 +130,21 @@ final class ActionTransitionTable {
                             hostPair, state[hostPair.hostIndex()], state[hostPair.partnerIndex()]);
         }
         for (int hostIndex : hostsWithSharedActions) {
-            rowBuffer[rowCount++] =
-                    hostSharedRow(
-                            hostIndex, state[hostIndex], state[transitionTables.sharedSlot()]);
+            rowBuffer[rowCount++] = hostSharedRow(hostIndex, state[hostIndex], state[sharedSlot]);
         }
         if (sharedOnlyActions.length > 0) {
-            rowBuffer[rowCount++] = sharedOnlyRow(state[transitionTables.sharedSlot()]);
+            rowBuffer[rowCount++] = sharedOnlyRow(state[sharedSlot]);
         }
         for (var hostsReader : hostsReaders) {
             rowBuffer[rowCount++] =
-                    allHostsRow(
-                            hostsReader,
-                            state[transitionTables.sharedSlot()],
-                            hostsReader.combinedIdOf(state));
+                    allHostsRow(hostsReader, state[sharedSlot], hostsReader.combinedIdOf(state));
         }
         return rowCount;
+    }
+
+    /// Returns the sources of the rows of [#lookUpRows], in the same order.
+    List<RowSource> rowSources() {
+        return new ActionRowSources(transitionTables, this).toList();
     }
 
     /// Returns the clock value that these actions read, or [ActionTicks#ANY_TICK].
@@ -154,150 +152,33 @@ final class ActionTransitionTable {
         return clockTick;
     }
 
-    /// Returns the sources of the rows of [#lookUpRows], in the same order.
-    List<RowSource> rowSources() {
-        var rowSources = new ArrayList<RowSource>();
-        for (int hostIndex : hostsWithLocalActions) {
-            var rowSource =
-                    new RowSource(
-                            new int[] {hostIndex}, state -> localRow(hostIndex, state[hostIndex]));
-            rowSources.add(
-                    rowSource
-                            .by(hostIndex)
-                            .reading(new StepInput.OwnStateOnly(localActionsByHost[hostIndex])));
-        }
-        for (var channel : transitionTables.channels()) {
-            if (clockTick == ActionTicks.ANY_TICK
-                    || deliveryTransitions.hasReceiveActions(channel.to())) {
-                rowSources.add(deliveryRowSource(channel));
-            }
-        }
-        for (var inboxAction : inboxActions) {
-            var rowSource =
-                    new RowSource(inboxSlots(inboxAction), state -> inboxRow(inboxAction, state));
-            var stepInput =
-                    new StepInput.ReadsInbox(
-                            new int[] {inboxAction.actionIndex()}, inboxAction.reader());
-            rowSources.add(rowSource.by(inboxAction.hostIndex()).reading(stepInput));
-        }
-        for (var hostPair : hostPairs) {
-            int[] inputSlots = {hostPair.hostIndex(), hostPair.partnerIndex()};
-            var rowSource =
-                    new RowSource(
-                            inputSlots,
-                            state ->
-                                    hostPairRow(
-                                            hostPair,
-                                            state[hostPair.hostIndex()],
-                                            state[hostPair.partnerIndex()]));
-            var stepInput =
-                    new StepInput.ReadsOtherSlot(hostPair.actionIndexes(), hostPair.partnerIndex());
-            rowSources.add(
-                    rowSource
-                            .by(hostPair.hostIndex())
-                            .with(hostPair.partnerIndex())
-                            .reading(stepInput));
-        }
-        addSharedSources(rowSources);
-        return rowSources;
-    }
-
-    private RowSource deliveryRowSource(Channel channel) {
-        int[] inputSlots = {channel.to(), channel.slot()};
-        var rowSource =
-                new RowSource(inputSlots, state -> deliveryRow(channel, state))
-                        .by(channel.to())
-                        .from(channel.from());
-        return deliveryTransitions.includesPacketLosses()
-                ? rowSource
-                : rowSource.reading(
-                        new StepInput.PacketDelivery(
-                                deliveryTransitions.receiveActionIndexes(channel.to()),
-                                channel,
-                                (state, messageId) -> packetRow(channel, state, messageId)));
-    }
-
-    private void addSharedSources(List<RowSource> rowSources) {
-        int sharedSlot = transitionTables.sharedSlot();
-        for (int hostIndex : hostsWithSharedActions) {
-            int[] inputSlots = {hostIndex, sharedSlot};
-            var rowSource =
-                    new RowSource(
-                            inputSlots,
-                            state -> hostSharedRow(hostIndex, state[hostIndex], state[sharedSlot]));
-            rowSources.add(
-                    rowSource
-                            .by(hostIndex)
-                            .reading(
-                                    new StepInput.ReadsOtherSlot(
-                                            sharedActionsByHost[hostIndex], sharedSlot)));
-        }
-        if (sharedOnlyActions.length > 0) {
-            var rowSource =
-                    new RowSource(
-                            new int[] {sharedSlot}, state -> sharedOnlyRow(state[sharedSlot]));
-            rowSources.add(rowSource.reading(new StepInput.OwnStateOnly(sharedOnlyActions)));
-        }
-        for (var hostsReader : hostsReaders) {
-            int[] inputSlots =
-                    IntStream.concat(
-                                    IntStream.of(hostsReader.hostIndexes()),
-                                    IntStream.of(sharedSlot))
-                            .toArray();
-            var rowSource =
-                    new RowSource(
-                            inputSlots,
-                            state ->
-                                    allHostsRow(
-                                            hostsReader,
-                                            state[sharedSlot],
-                                            hostsReader.combinedIdOf(state)));
-            int[] actionIndexes = {hostsReader.actionIndex()};
-            rowSources.add(
-                    rowSource.reading(
-                            new StepInput.ReadsAllHosts(actionIndexes, hostsReader.hostIndexes())));
-        }
-    }
-
-    private int[] inboxSlots(HostInboxAction inboxAction) {
-        var incomingChannels =
-                Stream.of(transitionTables.channels()).filter(inboxAction.reader()::readsChannel);
-        return IntStream.concat(
-                        IntStream.of(inboxAction.hostIndex()),
-                        incomingChannels.mapToInt(Channel::slot))
-                .toArray();
-    }
-
-    private @Nullable Row deliveryRow(Channel channel, int[] state) {
+    @Nullable Row deliveryRow(Channel channel, int[] state) {
         int channelContentId = channel.whatMatters(state[channel.slot()]);
         return channelContentId == 0
                 ? null
                 : channelContentRow(channel, state[channel.to()], channelContentId);
     }
 
-    private Row inboxRow(HostInboxAction inboxAction, int[] state) {
+    Row inboxRow(HostInboxAction inboxAction, int[] state) {
         return inboxRowById(
                 inboxAction, state[inboxAction.hostIndex()], inboxAction.reader().inboxIdIn(state));
     }
 
-    private Row localRow(int hostIndex, int hostStateId) {
-        var transitionRow = transitionRows.lookup(localRowsByHost[hostIndex], hostStateId, 0);
-        return transitionRow != null ? transitionRow : buildLocalRow(hostIndex, hostStateId);
+    Row localRow(int hostIndex, int hostStateId) {
+        var cachedRow = rowStore.lookup(localRowsByHost[hostIndex], hostStateId, 0);
+        return cachedRow != null ? cachedRow : buildLocalRow(hostIndex, hostStateId);
     }
 
     private Row channelContentRow(Channel channel, int hostStateId, int channelContentId) {
-        var transitionRow =
-                transitionRows.lookup(channelRows(channel), hostStateId, channelContentId);
-        return transitionRow != null
-                ? transitionRow
+        var cachedRow = rowStore.lookup(channelRows(channel), hostStateId, channelContentId);
+        return cachedRow != null
+                ? cachedRow
                 : buildChannelRow(channel, hostStateId, channelContentId);
     }
 
-    private Row packetRow(Channel channel, int hostStateId, int messageId) {
-        var transitionRow = transitionRows.lookup(packetRows(channel), hostStateId, messageId);
-        return transitionRow != null
-                ? transitionRow
-                : buildPacketRow(channel, hostStateId, messageId);
+    Row packetRow(Channel channel, int hostStateId, int messageId) {
+        var cachedRow = rowStore.lookup(packetRows(channel), hostStateId, messageId);
+        return cachedRow != null ? cachedRow : buildPacketRow(channel, hostStateId, messageId);
     }
 
     private RowMap packetRows(Channel channel) {
@@ -305,39 +186,33 @@ final class ActionTransitionTable {
     }
 
     private Row inboxRowById(HostInboxAction inboxAction, int hostStateId, int inboxId) {
-        var transitionRow =
-                transitionRows.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
-        return transitionRow != null
-                ? transitionRow
-                : buildInboxRow(inboxAction, hostStateId, inboxId);
+        var cachedRow = rowStore.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
+        return cachedRow != null ? cachedRow : buildInboxRow(inboxAction, hostStateId, inboxId);
     }
 
-    private Row hostPairRow(HostPair hostPair, int hostStateId, int partnerStateId) {
-        var transitionRow =
-                transitionRows.lookup(hostPair.transitionRows(), hostStateId, partnerStateId);
-        return transitionRow != null
-                ? transitionRow
+    Row hostPairRow(HostPair hostPair, int hostStateId, int partnerStateId) {
+        var cachedRow = rowStore.lookup(hostPair.transitionRows(), hostStateId, partnerStateId);
+        return cachedRow != null
+                ? cachedRow
                 : buildHostPairRow(hostPair, hostStateId, partnerStateId);
     }
 
-    private Row hostSharedRow(int hostIndex, int hostStateId, int sharedStateId) {
-        var transitionRow =
-                transitionRows.lookup(sharedRowsByHost[hostIndex], hostStateId, sharedStateId);
-        return transitionRow != null
-                ? transitionRow
+    Row hostSharedRow(int hostIndex, int hostStateId, int sharedStateId) {
+        var cachedRow = rowStore.lookup(sharedRowsByHost[hostIndex], hostStateId, sharedStateId);
+        return cachedRow != null
+                ? cachedRow
                 : buildHostSharedRow(hostIndex, hostStateId, sharedStateId);
     }
 
-    private Row sharedOnlyRow(int sharedStateId) {
-        var transitionRow = transitionRows.lookup(sharedOnlyRows, sharedStateId, 0);
-        return transitionRow != null ? transitionRow : buildSharedOnlyRow(sharedStateId);
+    Row sharedOnlyRow(int sharedStateId) {
+        var cachedRow = rowStore.lookup(sharedOnlyRows, sharedStateId, 0);
+        return cachedRow != null ? cachedRow : buildSharedOnlyRow(sharedStateId);
     }
 
-    private Row allHostsRow(HostStatesInterner hostsReader, int sharedStateId, int hostStatesId) {
-        var transitionRow =
-                transitionRows.lookup(hostsReader.transitionRows(), sharedStateId, hostStatesId);
-        return transitionRow != null
-                ? transitionRow
+    Row allHostsRow(HostStatesInterner hostsReader, int sharedStateId, int hostStatesId) {
+        var cachedRow = rowStore.lookup(hostsReader.transitionRows(), sharedStateId, hostStatesId);
+        return cachedRow != null
+                ? cachedRow
                 : buildAllHostsRow(hostsReader, sharedStateId, hostStatesId);
     }
 
@@ -350,7 +225,7 @@ final class ActionTransitionTable {
 
     Row buildLocalRow(int hostIndex, int hostStateId) {
         synchronized (transitionTables) {
-            var cachedRow = transitionRows.lookup(localRowsByHost[hostIndex], hostStateId, 0);
+            var cachedRow = rowStore.lookup(localRowsByHost[hostIndex], hostStateId, 0);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -363,20 +238,15 @@ final class ActionTransitionTable {
                         new TransitionSource(hostStateId, -1, -1, 0),
                         actionResultCache.getAndMarkReached(resultKey, actorState, actorState));
             }
-            return recordInJournal(
-                    EntryKind.OWN,
-                    hostIndex,
-                    hostStateId,
-                    0,
-                    transitionRows.putIfAbsent(
-                            localRowsByHost[hostIndex], hostStateId, 0, rowBuilder));
+            var storedRow =
+                    rowStore.putIfAbsent(localRowsByHost[hostIndex], hostStateId, 0, rowBuilder);
+            return recordInJournal(EntryKind.OWN, hostIndex, hostStateId, 0, storedRow);
         }
     }
 
     Row buildHostPairRow(HostPair hostPair, int hostStateId, int partnerStateId) {
         synchronized (transitionTables) {
-            var cachedRow =
-                    transitionRows.lookup(hostPair.transitionRows(), hostStateId, partnerStateId);
+            var cachedRow = rowStore.lookup(hostPair.transitionRows(), hostStateId, partnerStateId);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -399,7 +269,7 @@ final class ActionTransitionTable {
                         actionResultCache.getAndMarkReached(resultKey, actorState, partnerInput));
             }
             var storedRow =
-                    transitionRows.putIfAbsent(
+                    rowStore.putIfAbsent(
                             hostPair.transitionRows(), hostStateId, partnerStateId, rowBuilder);
             return recordInJournal(
                     EntryKind.PAIR, hostPair.pairIndex(), hostStateId, partnerStateId, storedRow);
@@ -409,7 +279,7 @@ final class ActionTransitionTable {
     Row buildHostSharedRow(int hostIndex, int hostStateId, int sharedStateId) {
         synchronized (transitionTables) {
             var cachedRow =
-                    transitionRows.lookup(sharedRowsByHost[hostIndex], hostStateId, sharedStateId);
+                    rowStore.lookup(sharedRowsByHost[hostIndex], hostStateId, sharedStateId);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -425,7 +295,7 @@ final class ActionTransitionTable {
                         actionResultCache.getAndMarkReached(resultKey, actorState, sharedValue));
             }
             var storedRow =
-                    transitionRows.putIfAbsent(
+                    rowStore.putIfAbsent(
                             sharedRowsByHost[hostIndex], hostStateId, sharedStateId, rowBuilder);
             return recordInJournal(
                     EntryKind.SHARING, hostIndex, hostStateId, sharedStateId, storedRow);
@@ -434,7 +304,7 @@ final class ActionTransitionTable {
 
     Row buildSharedOnlyRow(int sharedStateId) {
         synchronized (transitionTables) {
-            var cachedRow = transitionRows.lookup(sharedOnlyRows, sharedStateId, 0);
+            var cachedRow = rowStore.lookup(sharedOnlyRows, sharedStateId, 0);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -447,20 +317,15 @@ final class ActionTransitionTable {
                         new TransitionSource(-1, -1, sharedStateId, 0),
                         actionResultCache.getAndMarkReached(resultKey, actorState, actorState));
             }
-            return recordInJournal(
-                    EntryKind.ALONE,
-                    sharedStateId,
-                    0,
-                    0,
-                    transitionRows.putIfAbsent(sharedOnlyRows, sharedStateId, 0, rowBuilder));
+            var storedRow = rowStore.putIfAbsent(sharedOnlyRows, sharedStateId, 0, rowBuilder);
+            return recordInJournal(EntryKind.ALONE, sharedStateId, 0, 0, storedRow);
         }
     }
 
     Row buildAllHostsRow(HostStatesInterner hostsReader, int sharedStateId, int hostStatesId) {
         synchronized (transitionTables) {
             var cachedRow =
-                    transitionRows.lookup(
-                            hostsReader.transitionRows(), sharedStateId, hostStatesId);
+                    rowStore.lookup(hostsReader.transitionRows(), sharedStateId, hostStatesId);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -475,7 +340,7 @@ final class ActionTransitionTable {
             transitionAppender.addTransitions(
                     rowBuilder, new TransitionSource(-1, -1, sharedStateId, 0), actionResult);
             var storedRow =
-                    transitionRows.putIfAbsent(
+                    rowStore.putIfAbsent(
                             hostsReader.transitionRows(), sharedStateId, hostStatesId, rowBuilder);
             return recordInJournal(
                     EntryKind.HOSTS,
@@ -488,8 +353,7 @@ final class ActionTransitionTable {
 
     Row buildInboxRow(HostInboxAction inboxAction, int hostStateId, int inboxId) {
         synchronized (transitionTables) {
-            var cachedRow =
-                    transitionRows.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
+            var cachedRow = rowStore.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
             if (cachedRow != null) {
                 return cachedRow;
             }
@@ -507,7 +371,7 @@ final class ActionTransitionTable {
                     actionResultCache.getAndMarkReached(
                             resultKey, actorState, inboxAction.reader().inboxWithId(inboxId)));
             var storedRow =
-                    transitionRows.putIfAbsent(
+                    rowStore.putIfAbsent(
                             inboxAction.transitionRows(), hostStateId, inboxId, rowBuilder);
             return recordInJournal(
                     EntryKind.INBOX, inboxAction.readerIndex(), hostStateId, inboxId, storedRow);
@@ -516,15 +380,14 @@ final class ActionTransitionTable {
 
     Row buildChannelRow(Channel channel, int hostStateId, int channelContentId) {
         synchronized (transitionTables) {
-            var cachedRow =
-                    transitionRows.lookup(channelRows(channel), hostStateId, channelContentId);
+            var cachedRow = rowStore.lookup(channelRows(channel), hostStateId, channelContentId);
             if (cachedRow != null) {
                 return cachedRow;
             }
             var rowBuilder = newRowBuilder(channel.to(), channel.slot());
             deliveryTransitions.addTransitions(rowBuilder, channel, hostStateId, channelContentId);
             var storedRow =
-                    transitionRows.putIfAbsent(
+                    rowStore.putIfAbsent(
                             channelRows(channel), hostStateId, channelContentId, rowBuilder);
             return recordInJournal(
                     EntryKind.CHANNEL, channel.slot(), hostStateId, channelContentId, storedRow);
@@ -533,15 +396,14 @@ final class ActionTransitionTable {
 
     Row buildPacketRow(Channel channel, int hostStateId, int messageId) {
         synchronized (transitionTables) {
-            var cachedRow = transitionRows.lookup(packetRows(channel), hostStateId, messageId);
+            var cachedRow = rowStore.lookup(packetRows(channel), hostStateId, messageId);
             if (cachedRow != null) {
                 return cachedRow;
             }
             var rowBuilder = newRowBuilder(channel.to(), channel.slot());
             deliveryTransitions.addPacketDelivery(rowBuilder, channel, hostStateId, messageId);
             var storedRow =
-                    transitionRows.putIfAbsent(
-                            packetRows(channel), hostStateId, messageId, rowBuilder);
+                    rowStore.putIfAbsent(packetRows(channel), hostStateId, messageId, rowBuilder);
             return recordInJournal(
                     EntryKind.PACKET, channel.slot(), hostStateId, messageId, storedRow);
         }

@@ -205,36 +205,12 @@ public final class Equivariance {
                         actorState,
                         transitionTables.shared(sharedStateId));
             }
-            case PairAction<?, ?> _ -> {
-                int partnerIndex = transitionTables.actionResultCache().partnerHostIndex(resultKey);
-                int permutedPartnerIndex = swapMapping.host(partnerIndex);
-                int partnerStateId = swapMapping.id(partnerIndex, (int) resultKey.read());
-                var partnerInput =
-                        new At<>(
-                                transitionTables.instance().hosts().get(permutedPartnerIndex),
-                                transitionTables.state(permutedPartnerIndex, partnerStateId));
-                yield actionResultFor(
-                        actionIndex,
-                        hostIndex,
-                        stateId,
-                        HostPair.packHostAndState(permutedPartnerIndex, partnerStateId),
-                        actorState,
-                        partnerInput);
-            }
-            case Receive<?, ?> _ -> {
-                var channel = transitionTables.channelAt((int) (resultKey.read() >> Integer.SIZE));
-                var permutedChannel =
-                        transitionTables.channelAt(swapMapping.permutedSlot(channel.slot()));
-                int messageId = swapMapping.permutedMessageId(channel, (int) resultKey.read());
-                long inputKey = (long) permutedChannel.slot() << Integer.SIZE | messageId;
-                yield actionResultFor(
-                        actionIndex,
-                        hostIndex,
-                        stateId,
-                        inputKey,
-                        actorState,
-                        permutedChannel.packet(messageId));
-            }
+            case PairAction<?, ?> _ ->
+                    evaluatePermutedPair(
+                            resultKey, swapMapping, actionIndex, hostIndex, stateId, actorState);
+            case Receive<?, ?> _ ->
+                    evaluatePermutedReceive(
+                            resultKey, swapMapping, actionIndex, hostIndex, stateId, actorState);
             case ReadInbox<?, ?> _ -> {
                 var permutedReader = inboxFilterCheck.findReader(actionIndex, hostIndex);
                 int inboxId =
@@ -251,6 +227,49 @@ public final class Equivariance {
                         permutedReader.inboxWithId(inboxId));
             }
         };
+    }
+
+    private LocalCell evaluatePermutedPair(
+            LocalCell.Key resultKey,
+            Images swapMapping,
+            int actionIndex,
+            int hostIndex,
+            int stateId,
+            Object actorState) {
+        int partnerIndex = transitionTables.actionResultCache().partnerHostIndex(resultKey);
+        int permutedPartnerIndex = swapMapping.host(partnerIndex);
+        int partnerStateId = swapMapping.id(partnerIndex, (int) resultKey.read());
+        var partnerInput =
+                new At<>(
+                        transitionTables.instance().hosts().get(permutedPartnerIndex),
+                        transitionTables.state(permutedPartnerIndex, partnerStateId));
+        return actionResultFor(
+                actionIndex,
+                hostIndex,
+                stateId,
+                HostPair.packHostAndState(permutedPartnerIndex, partnerStateId),
+                actorState,
+                partnerInput);
+    }
+
+    private LocalCell evaluatePermutedReceive(
+            LocalCell.Key resultKey,
+            Images swapMapping,
+            int actionIndex,
+            int hostIndex,
+            int stateId,
+            Object actorState) {
+        var channel = transitionTables.channelAt((int) (resultKey.read() >> Integer.SIZE));
+        var permutedChannel = transitionTables.channelAt(swapMapping.permutedSlot(channel.slot()));
+        int messageId = swapMapping.permutedMessageId(channel, (int) resultKey.read());
+        long inputKey = (long) permutedChannel.slot() << Integer.SIZE | messageId;
+        return actionResultFor(
+                actionIndex,
+                hostIndex,
+                stateId,
+                inputKey,
+                actorState,
+                permutedChannel.packet(messageId));
     }
 
     private LocalCell actionResultFor(

@@ -26,6 +26,7 @@ final class TransitionRowRebuilder {
         int firstArgument = journalEntry.firstArgument();
         int secondArgument = journalEntry.secondArgument();
         int thirdArgument = journalEntry.thirdArgument();
+        var rowTable = transitionTables.rowTable();
         switch (journalEntry.entryKind()) {
             case OWN -> hostTable.buildLocalRow(firstArgument, secondArgument);
             case CHANNEL ->
@@ -59,29 +60,17 @@ final class TransitionRowRebuilder {
                             .reader()
                             .computeExtendedInbox(secondArgument, thirdArgument);
             case HOST_STATES ->
-                    transitionTables
-                            .rowTable()
-                            .hostsReader(firstArgument)
+                    rowTable.hostsReader(firstArgument)
                             .appendHostState(secondArgument, thirdArgument);
             case HOSTS ->
                     hostTable.buildAllHostsRow(
-                            transitionTables.rowTable().hostsReader(firstArgument),
-                            secondArgument,
-                            thirdArgument);
-            case ENVIRONMENT ->
-                    transitionTables
-                            .rowTable()
-                            .environmentTable()
-                            .buildEnvironmentRow(firstArgument);
+                            rowTable.hostsReader(firstArgument), secondArgument, thirdArgument);
+            case ENVIRONMENT -> rowTable.environmentTable().buildEnvironmentRow(firstArgument);
             case CRASH ->
-                    transitionTables
-                            .rowTable()
-                            .environmentTable()
+                    rowTable.environmentTable()
                             .buildCrashRow(firstArgument, secondArgument, thirdArgument);
             case CHANNEL_FAULTS ->
-                    transitionTables
-                            .rowTable()
-                            .environmentTable()
+                    rowTable.environmentTable()
                             .buildChannelFaultRow(
                                     transitionTables.channelAt(firstArgument),
                                     secondArgument,

@@ -108,19 +108,7 @@ public final class ExploreView extends StackPane {
                                 contentStack));
         Runnable updateVisibility =
                 () -> {
-                    var hasContent =
-                            viewModel.explorationTree().isPresent()
-                                    || viewModel
-                                            .scenario()
-                                            .questions()
-                                            .currentQuestion()
-                                            .isPresent()
-                                    || !viewModel.errorMessageProperty().get().isEmpty()
-                                    || !viewModel
-                                            .scenario()
-                                            .statusMessageProperty()
-                                            .get()
-                                            .isEmpty();
+                    var hasContent = hasContent();
                     Panes.setShown(columnsSplit, hasContent);
                     Panes.setShown(placeholder, !hasContent);
                     updateLayout();
@@ -132,6 +120,14 @@ public final class ExploreView extends StackPane {
         viewModel.scenario().statusMessageProperty().subscribe(updateVisibility);
         updateVisibility.run();
         addEventFilter(KeyEvent.KEY_PRESSED, this::handlePresentationKey);
+    }
+
+    private boolean hasContent() {
+        var scenario = viewModel.scenario();
+        return viewModel.explorationTree().isPresent()
+                || scenario.questions().currentQuestion().isPresent()
+                || !viewModel.errorMessageProperty().get().isEmpty()
+                || !scenario.statusMessageProperty().get().isEmpty();
     }
 
     /// Takes the focus, so that keys work at once.

@@ -157,11 +157,7 @@ public final class ExploreViewModel {
 
     /// Starts a new exploration at the first initial state.
     public void beginExploration(ConfiguredModel configuredModel) {
-        var exploredModel =
-                new ExploredModel(
-                        explorationFactory,
-                        configuredModel.instance(),
-                        configuredModel.searchPlan());
+        var exploredModel = exploredModelOf(configuredModel);
         clearSession();
         backgroundJob.start(
                 exploredModel.exploration(false)::initialStates,
@@ -199,11 +195,7 @@ public final class ExploreViewModel {
                     () -> addTrace(trace, pathNodes -> pathNodes.get(stateIndex)));
             return;
         }
-        var exploredModel =
-                new ExploredModel(
-                        explorationFactory,
-                        configuredModel.instance(),
-                        configuredModel.searchPlan());
+        var exploredModel = exploredModelOf(configuredModel);
         clearSession();
         backgroundJob.start(
                 exploredModel.exploration(false)::initialStates,
@@ -216,6 +208,10 @@ public final class ExploreViewModel {
                     scenario.onStartedFromTrace(configuredModel, tree);
                 },
                 this::showError);
+    }
+
+    private ExploredModel exploredModelOf(ConfiguredModel model) {
+        return new ExploredModel(explorationFactory, model.instance(), model.searchPlan());
     }
 
     /// Starts a new exploration from a scenario file.
@@ -448,19 +444,14 @@ public final class ExploreViewModel {
     private void updateDiagrams(ExplorationSession currentSession) {
         var pathNodes = visiblePath(currentSession.tree());
         var trace = pathNodes.getLast().traceFromRoot();
+        var instance = currentSession.configuredModel().instance();
         int selectedIndex = currentSession.tree().currentNode().depth();
         backgroundJob.addTask(
-                () ->
-                        TraceContent.of(
-                                currentSession.configuredModel().instance(), trace, selectedIndex),
+                () -> TraceContent.of(instance, trace, selectedIndex),
                 diagramContent -> {
                     traceViewModel.show(diagramContent, selectedIndex);
-                    chainsViewModel.showTrace(
-                            currentSession.configuredModel().instance(),
-                            trace.states(),
-                            selectedIndex);
-                    diagrams.showTrace(
-                            currentSession.configuredModel().instance(), trace, selectedIndex);
+                    chainsViewModel.showTrace(instance, trace.states(), selectedIndex);
+                    diagrams.showTrace(instance, trace, selectedIndex);
                     traceViewModel.setEndsInViolation(pathNodes.getLast().violatesClaim());
                 },
                 this::showError);

@@ -76,15 +76,7 @@ class WindowTest {
             awaitGeneratedCode(window);
             window.screenshot("window", 1440, 900);
 
-            window.awaitFocus(".trace");
-            window.press(KeyCode.UP);
-            window.press(KeyCode.LEFT);
-            assertEquals(last - 2, window.model().trace().selectedStateIndexProperty().get());
-            window.press(KeyCode.HOME);
-            assertEquals(0, window.model().trace().selectedStateIndexProperty().get());
-            window.screenshot("3b-initial-state");
-            window.press(KeyCode.END);
-            assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
+            assertKeysSelectStates(window, last);
             Fx.run(() -> window.tab(1));
             window.screenshot("3c-network");
             Fx.run(() -> window.tab(2));
@@ -102,6 +94,18 @@ class WindowTest {
             window.screenshot("7-source-dark");
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
         }
+    }
+
+    private static void assertKeysSelectStates(OpenWindow window, int last) {
+        window.awaitFocus(".trace");
+        window.press(KeyCode.UP);
+        window.press(KeyCode.LEFT);
+        assertEquals(last - 2, window.model().trace().selectedStateIndexProperty().get());
+        window.press(KeyCode.HOME);
+        assertEquals(0, window.model().trace().selectedStateIndexProperty().get());
+        window.screenshot("3b-initial-state");
+        window.press(KeyCode.END);
+        assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
     }
 
     @Tag("integration")

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,17 +89,14 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         transitionTables = context.transitionTables();
         this.context = context;
         visitedStates = new FingerprintSet();
+        var plan = context.plan();
+        var checkpointOptions = plan.storage().checkpoints();
         checkpointSaver =
-                context.plan()
-                        .storage()
-                        .checkpoints()
-                        .map(checkpointOptions ->
-                                new CheckpointSaver(
-                                        checkpointOptions, transitionTables, context.plan()));
+                checkpointOptions.map(it -> new CheckpointSaver(it, transitionTables, plan));
         stateLog =
                 checkpointSaver
                         .map(CheckpointSaver::openStateLog)
-                        .orElseGet(() -> ChunkLog.createTemporary(context.plan().storage().room()));
+                        .orElseGet(() -> ChunkLog.createTemporary(plan.storage().room()));
         frontier = new Frontier(stateLog, 0, 0);
         limits =
                 new SearchLimits(
@@ -114,16 +112,14 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         transitionTables,
                         !needsInternedValues
                                 && context.claimMonitor().supportsDirect()
-                                && context.plan().optimizations() != Optimizations.TABLES);
+                                && plan.optimizations() != Optimizations.TABLES);
         findings = context.newFindings();
+        var monitor = context.claimMonitor();
         workers =
-                IntStream.range(0, context.plan().workers())
+                IntStream.range(0, plan.workers())
                         .mapToObj(_ ->
                                 reduction.newWorker(
-                                        context.claimMonitor(),
-                                        visitedStates,
-                                        findings,
-                                        context.plan().deadlock()))
+                                        monitor, visitedStates, findings, plan.deadlock()))
                         .toList();
     }
 
@@ -162,11 +158,10 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     }
 
     private SearchResult buildSearchResult() {
+        var pathBuilder =
+                reduction.newPathBuilder(PathBuilder.lookupInLog(stateLog), initialStates);
         var searchResults =
-                new SearchResult.FindingsWithPaths(
-                        findings,
-                        reduction.newPathBuilder(PathBuilder.lookupInLog(stateLog), initialStates),
-                        Order.BREADTH_FIRST);
+                new SearchResult.FindingsWithPaths(findings, pathBuilder, Order.BREADTH_FIRST);
         var exploredExtent =
                 new SearchResult.ExploredExtent(
                         searchStatistics(),
@@ -216,10 +211,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                     && (limits.shouldStopBeforeLevel(depth) || findings.shouldStop())) {
                 return;
             }
-            if (reduction.shouldRestart(distinctStateCount())) {
-                return;
-            }
-            if (!finishLevel(pool)) {
+            if (reduction.shouldRestart(distinctStateCount()) || !finishLevel(pool)) {
                 return;
             }
             limits.clearReachedLimit();
@@ -287,11 +279,10 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     }
 
     private void chooseUninternedSlots() {
-        interningPolicy
-                .applyPendingChange(distinctStateCount())
-                .ifPresent(uninternedSlots ->
-                        workers.forEach(
-                                it -> it.setUninternedSlots(uninternedSlots, interningPolicy)));
+        var newSlots = interningPolicy.applyPendingChange(distinctStateCount());
+        for (var worker : workers) {
+            newSlots.ifPresent(slots -> worker.setUninternedSlots(slots, interningPolicy));
+        }
     }
 
     private PackedLayout expandFrontier(WorkerPool pool) {
@@ -303,17 +294,14 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         queuedStateCount() / CHUNKS_PER_WORKER / workers.size(),
                         MIN_STATES_PER_CHUNK,
                         StateChunk.MAX_STATES);
-        var tasks =
-                workers.stream()
-                        .limit(workersNeeded)
-                        .map(worker ->
-                                pool.submit(() ->
-                                        worker.expand(
-                                                sourceFrontier::takeNextChunk,
-                                                new Frontier.Writer(
-                                                        stateLog, startLayout, chunkCapacity),
-                                                this::shouldContinue)))
-                        .toList();
+        Function<SearchWorker, PackedLayout> expansion =
+                worker ->
+                        worker.expand(
+                                sourceFrontier::takeNextChunk,
+                                new Frontier.Writer(stateLog, startLayout, chunkCapacity),
+                                this::shouldContinue);
+        var activeWorkers = workers.subList(0, workersNeeded).stream();
+        var tasks = activeWorkers.map(it -> pool.submit(() -> expansion.apply(it))).toList();
         return pool.awaitAll(tasks, this::pollLimitsAndProgress).stream()
                 .reduce(stateLayout, PackedLayout::mergedWith);
     }
@@ -338,13 +326,13 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         () -> checkpointSource.restoreStates(stateLog, chunkConsumer),
                         this::pollLimitsAndProgress));
         if (checkpointSource.needsRecheck()) {
-            new CheckpointRecheck(context, reduction, visitedStates, stateLog)
-                    .run(
-                            savedManifest,
-                            initialStates,
-                            pool,
-                            this::isWithinLimits,
-                            this::pollLimitsAndProgress);
+            var recheck = new CheckpointRecheck(context, reduction, visitedStates, stateLog);
+            recheck.run(
+                    savedManifest,
+                    initialStates,
+                    pool,
+                    this::isWithinLimits,
+                    this::pollLimitsAndProgress);
         }
         var savedCounts = savedManifest.counts();
         distinctInitialStates = savedCounts.distinctInitialStates();
@@ -440,15 +428,14 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     }
 
     private Census searchStatistics() {
+        var uncachedCounters = workerTotals().uncachedActionCounters().stream();
         return new Census(
                 distinctStateCount(),
                 initialStates.size() + sumOverWorkers(SearchWorker::generatedStateCount),
                 depth,
                 Math.max(0, queuedStateCount()),
                 transitionTables.cells()
-                        + workerTotals().uncachedActionCounters().stream()
-                                .mapToLong(ActionOutcomeCounters::evaluationCount)
-                                .sum(),
+                        + uncachedCounters.mapToLong(ActionOutcomeCounters::evaluationCount).sum(),
                 Duration.ofNanos(elapsedNanos()),
                 context.plan().storage().identity(),
                 memoryFootprint());

@@ -13,7 +13,6 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheAudit;
 import dev.ironwright.invariants.claims.CacheSettings;
 import dev.ironwright.invariants.claims.ClaimCache;
-import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
 import dev.ironwright.invariants.claims.FailingBinding;
 import dev.ironwright.invariants.claims.SlowClaimException;
@@ -42,7 +41,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,17 +135,14 @@ public final class ClaimMonitor implements InternalMonitor {
     @Override
     public void expect(Symmetry symmetry) {
         var symmetrySwaps = symmetry.exchanges();
-        symmetryChecks =
-                Stream.concat(
-                                Stream.of(claimTables)
-                                        .flatMap(CachedClaimChecker::evaluators)
-                                        .<Runnable>map(checkedClaim ->
-                                                ClaimSymmetryCheck.startRecording(
-                                                        checkedClaim, symmetrySwaps)),
-                                refinementsByClaimIndex.values().stream()
-                                        .<Runnable>map(checkedClaim ->
-                                                checkedClaim.startSymmetryCheck(symmetrySwaps)))
-                        .toList();
+        var claimChecks =
+                Stream.of(claimTables)
+                        .flatMap(CachedClaimChecker::evaluators)
+                        .<Runnable>map(it -> ClaimSymmetryCheck.startRecording(it, symmetrySwaps));
+        var refinementChecks =
+                refinementsByClaimIndex.values().stream()
+                        .<Runnable>map(it -> it.startSymmetryCheck(symmetrySwaps));
+        symmetryChecks = Stream.concat(claimChecks, refinementChecks).toList();
     }
 
     @Override
@@ -275,7 +270,8 @@ public final class ClaimMonitor implements InternalMonitor {
             return NONE;
         }
         canCheckIncrementally = false;
-        return firstViolatedClaim(
+        return ViolatedClaims.firstAmong(
+                claimTables,
                 invariantIndices,
                 claimIndex ->
                         claimTables[claimIndex].holdsFromScratch(state.state(), state.state()));
@@ -329,25 +325,6 @@ public final class ClaimMonitor implements InternalMonitor {
         return goalTables.goalNamesReachedIn(state);
     }
 
-    /// Returns the index of the first claim that does not hold. The caller has already found
-    /// that one of the claims fails, so if all hold now, a nondeterministic claim is reported.
-    private int firstViolatedClaim(int[] claimIndices, IntPredicate claimHolds) {
-        return Arrays.stream(claimIndices)
-                .filter(claimIndex -> !claimHolds.test(claimIndex))
-                .findFirst()
-                .orElseThrow(() -> firstEvaluatorWithFailure(claimIndices).nondeterminismError());
-    }
-
-    private ClaimEvaluator firstEvaluatorWithFailure(int[] claimIndices) {
-        return Arrays.stream(claimIndices)
-                .mapToObj(claimIndex -> claimTables[claimIndex])
-                .filter(CachedClaimChecker::hasAnyFailure)
-                .findFirst()
-                .orElseThrow()
-                .firstClaim()
-                .evaluator();
-    }
-
     private int firstInitialRefinementViolation(int[] initialState) {
         return initialRefinementViolations(initialState).findFirst().orElse(NONE);
     }
@@ -370,7 +347,8 @@ public final class ClaimMonitor implements InternalMonitor {
                         && RefinementChecker.allAllowStep(allRefinements, step);
         return stepClaimsHold
                 ? NONE
-                : firstViolatedClaim(
+                : ViolatedClaims.firstAmong(
+                        claimTables,
                         stepClaimIndices,
                         claimIndex -> holdsForStep(claimIndex, step, stateBefore));
     }
@@ -457,10 +435,10 @@ public final class ClaimMonitor implements InternalMonitor {
         if (refinement != null) {
             return refinement.instantiateRefinement(stateAfter);
         }
-        return claimTables[claimIndex]
-                .firstFailingBinding(stateBefore == null ? stateAfter : stateBefore, stateAfter)
-                .orElseThrow(() ->
-                        claimTables[claimIndex].firstClaim().evaluator().nondeterminismError());
+        var checker = claimTables[claimIndex];
+        return checker.firstFailingBinding(
+                        stateBefore == null ? stateAfter : stateBefore, stateAfter)
+                .orElseThrow(() -> checker.firstClaim().evaluator().nondeterminismError());
     }
 
     /// Returns all tuples that violate a claim.

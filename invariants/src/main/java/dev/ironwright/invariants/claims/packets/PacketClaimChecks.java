@@ -10,6 +10,7 @@ import dev.ironwright.invariants.claims.ObservedParts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -85,22 +86,28 @@ public final class PacketClaimChecks {
         allChecks = checks.toArray(PacketClaimCheck[]::new);
         checksBySlot =
                 IntStream.range(0, transitionTables.firstChannelSlot())
-                        .mapToObj(slot ->
-                                checksMatching(check ->
-                                        check.pairedStatePart != null
-                                                && check.pairedStatePart.readsSlot(slot)))
+                        .mapToObj(this::checksReadingSlot)
                         .toArray(PacketClaimCheck[][]::new);
         perPacketChecks =
                 checksMatching(check ->
                         !(check instanceof PacketSetCheck setCheck)
                                 || setCheck.quantifiesOverPackets());
-        channelReaders =
-                checksByChannelPart.entrySet().stream()
-                        .map(readersEntry ->
-                                new ChannelReaders(
-                                        readersEntry.getKey(),
-                                        readersEntry.getValue().toArray(PacketClaimCheck[]::new)))
-                        .toArray(ChannelReaders[]::new);
+        channelReaders = toChannelReaders(checksByChannelPart);
+    }
+
+    private PacketClaimCheck[] checksReadingSlot(int slot) {
+        return checksMatching(
+                check -> check.pairedStatePart != null && check.pairedStatePart.readsSlot(slot));
+    }
+
+    private static ChannelReaders[] toChannelReaders(
+            Map<ObservedPart, List<PacketClaimCheck>> checksByChannelPart) {
+        return checksByChannelPart.entrySet().stream()
+                .map(readersEntry ->
+                        new ChannelReaders(
+                                readersEntry.getKey(),
+                                readersEntry.getValue().toArray(PacketClaimCheck[]::new)))
+                .toArray(ChannelReaders[]::new);
     }
 
     private static List<Optional<ObservedPart>> pairedStateParts(

@@ -72,14 +72,7 @@ public final class EstimateCommand implements Command {
                                 ? remainingSearchTime(requestedPlan.maxTime(), timeLimit.elapsed())
                                 : requestedPlan.maxTime());
         if (options.outputFormat() == OutputFormat.TEXT) {
-            var rerunCommand =
-                    new CommandLineBuilder("estimate")
-                            .addArgument(modelChoice.modelName())
-                            .addClassPath(modelChoice.classPath())
-                            .addBoundSettings(modelChoice.boundSettings())
-                            .addOption("--network", options.stringValue("--network"))
-                            .addOption("--max-time", options.stringValue("--max-time"))
-                            .toString();
+            var rerunCommand = rerunCommand(modelChoice, options);
             console.print(
                     new HeaderText(console.outStyle())
                             .headerLines(
@@ -126,6 +119,16 @@ public final class EstimateCommand implements Command {
             }
         }
         return searchControl.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
+    }
+
+    private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
+        return new CommandLineBuilder("estimate")
+                .addArgument(modelChoice.modelName())
+                .addClassPath(modelChoice.classPath())
+                .addBoundSettings(modelChoice.boundSettings())
+                .addOption("--network", options.stringValue("--network"))
+                .addOption("--max-time", options.stringValue("--max-time"))
+                .toString();
     }
 
     /// Returns a `check` command line with the bounds and options that the advice recommends.

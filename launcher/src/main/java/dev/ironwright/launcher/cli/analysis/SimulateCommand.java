@@ -85,14 +85,14 @@ public final class SimulateCommand implements Command {
         var timeLimit =
                 new TimeLimit(options.durationValue("--max-time").orElse(Plan.DEFAULT.maxTime()));
         var loadedModel = timeLimit.loadWithinLimit(modelChoice::load);
+        var sources = loadedModel.compiledModel().sources();
+        var commandLine = rerunCommand(modelChoice, walkPlan, options);
         var textConsole = traceFile.isStandardOutput() ? console.redirectedToErr() : console;
         if (options.outputFormat() == OutputFormat.TEXT) {
             textConsole.print(
                     new HeaderText(textConsole.outStyle())
                             .headerLines(
-                                    loadedModel.modelName(),
-                                    loadedModel.instance(),
-                                    rerunCommand(modelChoice, walkPlan, options)));
+                                    loadedModel.modelName(), loadedModel.instance(), commandLine));
             textConsole.print("");
         }
         var startTrace = StartState.of(options).map(it -> it.replayPrefix(loadedModel.instance()));
@@ -100,46 +100,44 @@ public final class SimulateCommand implements Command {
                 new SimulationRequest(
                         loadedModel.instance(), walkPlan, timeLimit.timeLeft(), startTrace);
         var searchControl = new Control();
-        var simulationReport =
+        var report =
                 TerminalRunner.run(
                         console,
                         searchControl,
                         progressLine -> request.run(searchControl, progressLine::print));
-        var trace = loadedModel.counterexampleItf(simulationReport.verdict());
+        var trace = loadedModel.counterexampleItf(report.verdict());
         var writtenTrace = traceFile.write(trace, console);
         switch (options.outputFormat()) {
             case TEXT ->
                     textConsole.print(
-                            new SimulationDocument(
-                                            loadedModel.instance(),
-                                            loadedModel.compiledModel().sources(),
-                                            simulationReport)
+                            new SimulationDocument(loadedModel.instance(), sources, report)
                                     .fullReport()
                                     .withNote(writtenTrace.userMessage()));
             default -> {
-                var sources = loadedModel.compiledModel().sources();
                 var json =
                         SimulationJson.of(
                                 loadedModel.modelName(),
                                 loadedModel.instance(),
                                 sources,
-                                simulationReport,
+                                report,
                                 trace);
                 console.print(Json.serialize(json));
                 writtenTrace.userMessage().ifPresent(console::printErr);
             }
         }
-        var commandLine = rerunCommand(modelChoice, walkPlan, options);
+
         var scenarioExitCode =
                 scenarioFile.write(
                         () ->
                                 ScenarioFile.counterexampleScenario(
-                                        loadedModel, simulationReport.verdict(), commandLine),
+                                        loadedModel, report.verdict(), commandLine),
                         console);
-        return Stream.of(writtenTrace.exitCode(), scenarioExitCode)
-                .filter(exitCode -> exitCode != ExitCode.OK)
-                .findFirst()
-                .orElseGet(() -> ExitCode.of(simulationReport.verdict()));
+        return firstFailure(
+                writtenTrace.exitCode(), scenarioExitCode, ExitCode.of(report.verdict()));
+    }
+
+    private static ExitCode firstFailure(ExitCode... exitCodes) {
+        return Stream.of(exitCodes).filter(it -> it != ExitCode.OK).findFirst().orElse(ExitCode.OK);
     }
 
     private static WalkPlan parseWalkPlan(ParsedOptions options) {

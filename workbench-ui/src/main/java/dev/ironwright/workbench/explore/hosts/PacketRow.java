@@ -92,14 +92,7 @@ public record PacketRow(
         for (var packet : packets) {
             int copyCount = currentCounts.getOrDefault(packet, 0);
             if (copyCount == 0) {
-                rows.add(
-                        createRow(
-                                packet,
-                                1,
-                                FieldDiff.ChangeKind.REMOVED,
-                                List.of(),
-                                Optional.empty(),
-                                ""));
+                rows.add(removedRow(packet));
                 continue;
             }
             rows.add(
@@ -114,6 +107,10 @@ public record PacketRow(
                             blockReasonsByPacket.getOrDefault(packet, "")));
         }
         return rows;
+    }
+
+    private static PacketRow removedRow(Packet<?> packet) {
+        return createRow(packet, 1, FieldDiff.ChangeKind.REMOVED, List.of(), Optional.empty(), "");
     }
 
     private static PacketRow createRow(

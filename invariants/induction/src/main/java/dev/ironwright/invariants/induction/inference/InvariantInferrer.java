@@ -97,14 +97,7 @@ public final class InvariantInferrer {
         var problem =
                 InductionProblem.withLargestDomains(instance, observedValues, request.limits());
         var prover = new Prover(problem, observedValues, request.limits(), request.propertyNames());
-        progressListener.accept("exploring other bounds");
-        trainingSamples.add(sample);
-        for (var otherInstance : new NearbyBounds(instance).trainingInstances()) {
-            if (trainingSamples.stream().mapToInt(StateSample::stateCount).sum()
-                    < MAX_TRAINING_STATES) {
-                sampleIfSafe(otherInstance).ifPresent(trainingSamples::add);
-            }
-        }
+        collectTrainingSamples(sample);
         boolean gaveUp = false;
         InferenceFailure failure = null;
         var stageSearches =
@@ -141,6 +134,17 @@ public final class InvariantInferrer {
             }
         }
         reportFailure(reachability, gaveUp);
+    }
+
+    private void collectTrainingSamples(StateSample sample) {
+        progressListener.accept("exploring other bounds");
+        trainingSamples.add(sample);
+        for (var otherInstance : new NearbyBounds(instance).trainingInstances()) {
+            if (trainingSamples.stream().mapToInt(StateSample::stateCount).sum()
+                    < MAX_TRAINING_STATES) {
+                sampleIfSafe(otherInstance).ifPresent(trainingSamples::add);
+            }
+        }
     }
 
     private InferenceOutcome.InductionCounterexample toCounterexample(

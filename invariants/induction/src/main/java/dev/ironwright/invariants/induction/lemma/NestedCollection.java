@@ -42,7 +42,7 @@ record NestedCollection(List<Method> accessorPath, Type elementType) {
                             type.resolveType(Collection.class.getTypeParameters()[0]).getType()));
         } else if (type.isSubtypeOf(Map.class)) {
             findCollections(
-                    type.resolveType(TermGenerator.returnType(Map.class, "entrySet")),
+                    type.resolveType(ContainerTerms.returnType(Map.class, "entrySet")),
                     accessorPath,
                     foundCollections);
         } else if (type.getRawType().isRecord() && accessorPath.size() < MAX_DEPTH) {

@@ -21,7 +21,6 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -217,42 +216,8 @@ final class TermGenerator {
                             args -> ((HostId) args[0]).index());
             return isSymmetricHost(term) ? List.of() : List.of(indexTerm.usedAs(Term.Usage.INDEX));
         }
-        if (term.hasType(Optional.class)) {
-            return List.of(
-                    term.deriveTerm(
-                                    term.typeArgument(Optional.class, 0),
-                                    "{0}.get()",
-                                    "{0}",
-                                    args -> ((Optional<?>) args[0]).orElse(null))
-                            .guardedBy("{0}.isPresent()", "{0}.isEmpty()"));
-        }
-        if (term.hasType(Collection.class)) {
-            return collectionTerms(term);
-        }
-        if (term.hasType(Map.class)) {
-            var keySetType =
-                    TypeToken.of(term.type())
-                            .resolveType(returnType(Map.class, "keySet"))
-                            .getType();
-            return List.of(
-                    term.deriveTerm(
-                            keySetType,
-                            "{0}.keySet()",
-                            "{0}.keys",
-                            args -> ((Map<?, ?>) args[0]).keySet()));
-        }
-        if (term.hasType(Map.Entry.class)) {
-            return List.of(
-                    term.deriveTerm(
-                            term.typeArgument(Map.Entry.class, 0),
-                            "{0}.getKey()",
-                            "{0}.key",
-                            args -> ((Map.Entry<?, ?>) args[0]).getKey()),
-                    term.deriveTerm(
-                            term.typeArgument(Map.Entry.class, 1),
-                            "{0}.getValue()",
-                            "{0}.value",
-                            args -> ((Map.Entry<?, ?>) args[0]).getValue()));
+        if (ContainerTerms.isContainer(term)) {
+            return ContainerTerms.derivedTerms(term);
         }
         if (term.boxedType().isRecord()) {
             return isLibraryType(term.boxedType()) ? List.of() : recordTerms(term);
@@ -264,52 +229,9 @@ final class TermGenerator {
                 : List.of();
     }
 
-    static Type returnType(Class<?> declaringClass, String name) {
-        return Arrays.stream(declaringClass.getMethods())
-                .filter(method -> method.getName().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .getGenericReturnType();
-    }
-
     boolean isSymmetricHost(Term hostTerm) {
         return possibleValues(hostTerm).stream()
                 .anyMatch(id -> traits.isSymmetricRole(((HostId) id).role()));
-    }
-
-    private List<Term> collectionTerms(Term term) {
-        var sizeTerm =
-                term.deriveTerm(
-                        int.class,
-                        "{0}.size()",
-                        "{0}.size",
-                        args -> ((Collection<?>) args[0]).size());
-        if (!term.hasType(List.class) || term.quantifiedVariableMask() == 0) {
-            return List.of(term.hasType(Set.class) ? sizeTerm.usedAs(Term.Usage.COUNT) : sizeTerm);
-        }
-        var elementType = term.typeArgument(List.class, 0);
-        var firstElementTerm =
-                term.deriveTerm(
-                        elementType,
-                        "{0}.getFirst()",
-                        "{0}.first",
-                        args -> elementOrNull(args[0], 0));
-        var lastElementTerm =
-                term.deriveTerm(
-                        elementType,
-                        "{0}.getLast()",
-                        "{0}.last",
-                        args -> elementOrNull(args[0], ((List<?>) args[0]).size() - 1));
-        return List.of(
-                sizeTerm,
-                lastElementTerm.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(2),
-                firstElementTerm.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(3));
-    }
-
-    private static @Nullable Object elementOrNull(Object list, long index) {
-        return index >= 0 && index < ((List<?>) list).size()
-                ? ((List<?>) list).get((int) index)
-                : null;
     }
 
     private List<Term> recordTerms(Term term) {
@@ -430,7 +352,9 @@ final class TermGenerator {
                                 "{0}.get(" + indexCode + offsetCode + ")",
                                 "{0}[{1}" + offsetCode + "]"),
                         listAndIndex,
-                        args -> elementOrNull(args[0], ((Number) args[1]).longValue() - indexBase));
+                        args ->
+                                ContainerTerms.elementOrNull(
+                                        args[0], ((Number) args[1]).longValue() - indexBase));
         if (indexTerm.usage() != Term.Usage.INDEX) {
             elementTerm.guardedBy("{1} >= " + indexBase, "{1} < " + indexBase);
         }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.generate;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.protocols.generator.Conformance;
@@ -87,13 +88,7 @@ public record CodeGeneration(
         stepCollector.samplingNotes().forEach(document::addNote);
         return switch (conformanceResult) {
             case Conformance.Same(var comparisonCounts) -> {
-                var evidence =
-                        new Evidence(
-                                outputOptions.commandLine,
-                                ServerDefaults.checkedSettings(instance),
-                                report.verdict().label(),
-                                report.census().distinct(),
-                                comparisonCounts.cells());
+                var evidence = evidenceFrom(report, comparisonCounts.cells());
                 var fullProject = project.checked(evidence).withRuntime();
                 writeProject(fullProject, editedFiles);
                 var settingDifferences =
@@ -110,6 +105,15 @@ public record CodeGeneration(
             case Conformance.Uncompilable(var compileErrors) ->
                     document.uncompilableResult(compileErrors);
         };
+    }
+
+    private Evidence evidenceFrom(Report report, long comparedStepCount) {
+        return new Evidence(
+                outputOptions.commandLine,
+                ServerDefaults.checkedSettings(modelCheck.instance()),
+                report.verdict().label(),
+                report.census().distinct(),
+                comparedStepCount);
     }
 
     private void writeProject(GeneratedProject project, HandWritten editedFiles) {

@@ -236,12 +236,7 @@ public record InductionDocument(InductionReport inductionReport) {
                                 1,
                                 "false: " + ModelDescriptions.formatClaimInstance(it, instance)));
         counterexample.explanation().ifPresent(out::addText);
-        if (!counterexample.relevantParts().isEmpty()) {
-            out.addText("Relevant parts of the state:");
-        }
-        counterexample
-                .relevantParts()
-                .forEach(relevantPart -> out.addDetail(describeRelevantPart(relevantPart)));
+        addRelevantParts(counterexample, out);
         switch (counterexample.reachability()) {
             case ReachabilityResult.Reachable(var trace) -> {
                 out.add(
@@ -266,6 +261,15 @@ public record InductionDocument(InductionReport inductionReport) {
             out.addCode(counterexample.suggestedLemma());
         }
         out.addGap();
+    }
+
+    private void addRelevantParts(Counterexample counterexample, DocumentBuilder out) {
+        if (!counterexample.relevantParts().isEmpty()) {
+            out.addText("Relevant parts of the state:");
+        }
+        counterexample
+                .relevantParts()
+                .forEach(relevantPart -> out.addDetail(describeRelevantPart(relevantPart)));
     }
 
     private static String describeRelevantPart(RelevantStatePart relevantPart) {
