@@ -55,7 +55,7 @@ class GradeTest {
                 ProcessHandle.current()
                         .descendants()
                         .flatMap(each -> each.info().commandLine().stream())
-                        .noneMatch(line -> line.contains("GradedProcess")));
+                        .noneMatch(line -> line.contains("GradingProcessMain")));
     }
 
     @Test

@@ -21,8 +21,6 @@ import dev.ironwright.workbench.trace.TraceView;
 import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
 
-import java.util.function.Consumer;
-
 /// Creates the pages of the main window, and connects them to its commands.
 record PageFactory(
         WorkbenchViewModel viewModel,
@@ -37,7 +35,7 @@ record PageFactory(
                 appearance.palette(),
                 commands.fileCommands().compareWithStoredTrace(),
                 DiagramViews.createDiagrams(
-                        viewModel.diagrams(), appearance.palette(), drawingSaver()),
+                        viewModel.diagrams(), appearance.palette(), this::saveDrawing),
                 SearchTabs.atomicStepsTab(viewModel, commands),
                 commands.fileCommands().saveTrace(),
                 commands.navigationCommands().exploreFromHere(),
@@ -59,11 +57,12 @@ record PageFactory(
                         DiagramViews.createDiagrams(
                                 viewModel.explore().diagrams(),
                                 appearance.palette(),
-                                drawingSaver())));
+                                this::saveDrawing)));
     }
 
     SearchView createSearchPage() {
-        var tabs = SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, drawingSaver());
+        var tabs =
+                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, this::saveDrawing);
         var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
         viewModel
                 .analyses()
@@ -138,7 +137,7 @@ record PageFactory(
         return button;
     }
 
-    private Consumer<ExportableContent<?>> drawingSaver() {
-        return drawing -> viewModel.diagramExporter().save(drawing, choosers);
+    private void saveDrawing(ExportableContent<?> drawing) {
+        viewModel.diagramExporter().save(drawing, choosers);
     }
 }

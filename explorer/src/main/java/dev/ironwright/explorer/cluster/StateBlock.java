@@ -240,7 +240,7 @@ public final class StateBlock {
 
     /// Reads a serialized block.
     ///
-    /// @throws dev.ironwright.explorer.store.DamageException if a checksum does not match
+    /// @throws dev.ironwright.explorer.store.CorruptStateDataException if a checksum does not match
     public static StateBlock read(DataInputStream in) throws IOException {
         var block = new StateBlock();
         int stateCount = in.readInt();

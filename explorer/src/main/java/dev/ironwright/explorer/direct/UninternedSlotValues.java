@@ -136,7 +136,7 @@ public final class UninternedSlotValues implements SlotValues {
 
     /// Adds to the current move a write of a value to a slot of the state that is being expanded.
     ///
-    /// @throws NotPlainException if the slot is direct and the value is not plain
+    /// @throws UnhashableValueException if the slot is direct and the value is not plain
     @SuppressWarnings("ReferenceEquality")
     void recordSlotWrite(
             int[] state, int slot, Object value, UncachedTransitions.Builder transitionsBuilder) {

@@ -101,7 +101,7 @@ final class LocalGraphBuilder {
     /// Returns the local graphs of these host states and packets.
     ///
     /// @param statesByHost the states of each host; those of the previous call must be a prefix
-    /// @throws TooMuchException if the limit on action evaluations is exceeded
+    /// @throws EvaluationLimitException if the limit on action evaluations is exceeded
     LocalGraph buildGraph(List<List<Object>> statesByHost, List<Packet<?>> sentPackets) {
         for (int hostIndex = 0; hostIndex < hostDataByIndex.size(); hostIndex++) {
             var hostStates = statesByHost.get(hostIndex);

@@ -72,7 +72,7 @@ public final class PartialOrderReducer {
 
     /// Extends the local graphs by the host states and packets that the search has reached.
     ///
-    /// @throws LearningException if the analysis fails or exceeds its limits
+    /// @throws DependencyAnalysisException if the analysis fails or exceeds its limits
     public void extendLocalGraphs() {
         var sentPackets = new ReachedValues(transitionTables).allSentPackets();
         long reachedValueCount = sentPackets.size();

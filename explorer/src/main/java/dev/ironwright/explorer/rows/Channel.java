@@ -158,7 +158,7 @@ public final class Channel {
         return deliveryRowsByTick[0];
     }
 
-    /// Like [#deliveryRowsByTick(int)], keyed by receiver state and message.
+    /// Like [#rows(int)], keyed by receiver state and message.
     public RowMap packetRows(int clockTick) {
         return singlePacketRowsByTick[clockTick + 1];
     }

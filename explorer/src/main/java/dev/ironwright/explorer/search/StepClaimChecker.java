@@ -34,7 +34,7 @@ final class StepClaimChecker {
 
     /// Returns true if this checker was created for this monitor and successor buffer.
     boolean isFor(Monitor monitor, Arrival successorBuffer) {
-        return monitor == claimMonitor && successorBuffer == successor;
+        return monitor.equals(claimMonitor) && successorBuffer.equals(successor);
     }
 
     /// Records each violation and model error on the enabled transitions of a state.

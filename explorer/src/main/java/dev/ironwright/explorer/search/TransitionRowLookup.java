@@ -101,7 +101,7 @@ final class TransitionRowLookup {
         return inboxKeyExtractor == null || !inboxKeyExtractor.exceedsKeyWidth();
     }
 
-    /// Like [#add(int[], EnabledMoves)], for an inbox on a duplicating network without faults.
+    /// Like [#add(int[], EnabledTransitions)], for an inbox on a duplicating network without faults.
     void addInboxTransitions(
             int[] state, PacketSet packetsInFlight, EnabledTransitions enabledTransitions) {
         if (Objects.requireNonNull(inboxKeyExtractor).exceedsKeyWidth()) {

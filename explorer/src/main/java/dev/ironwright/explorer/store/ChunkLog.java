@@ -217,7 +217,7 @@ public final class ChunkLog implements AutoCloseable {
 
     /// Returns the [PredecessorLink] link of the state with this number.
     ///
-    /// @throws DamageException if the file is corrupt
+    /// @throws CorruptStateDataException if the file is corrupt
     public long encodedPredecessorOf(long stateNumber) {
         int chunkNumber = (int) (stateNumber / StateChunk.MAX_STATES);
         int indexInChunk = (int) (stateNumber % StateChunk.MAX_STATES);

@@ -63,7 +63,7 @@ public final class StateChunk {
 
     /// Deserializes a chunk.
     ///
-    /// @throws DamageException if the bytes are not a valid result of [#toBytes]
+    /// @throws CorruptStateDataException if the bytes are not a valid result of [#toBytes]
     public static StateChunk fromBytes(byte[] bytes) {
         var byteBuffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.length < ChunkRecord.HEADER_BYTES

@@ -24,7 +24,7 @@ final class DeliveryTransitions {
     private final Instance instance;
     private final int[][] receiveActionsByHost;
 
-    /// @param clockTick the clock value that the actions read, or [Ticks#ANY_TICK]
+    /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
     DeliveryTransitions(
             Tables transitionTables, ActionResultCache actionResultCache, int clockTick) {
         this.transitionTables = transitionTables;

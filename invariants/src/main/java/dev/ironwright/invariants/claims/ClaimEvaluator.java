@@ -412,7 +412,7 @@ public final class ClaimEvaluator {
                             "a temporal claim requires the liveness checker");
             case Refinement<?> _ ->
                     throw new IllegalStateException(
-                            "a refinement must be checked by RefinementTable");
+                            "a refinement must be checked by RefinementChecker");
             case Witnessed<?> typedClaim -> lacksWitness(typedClaim, witnessCandidates);
         };
     }

@@ -85,7 +85,7 @@ final class LoggedStepMatcher {
     /// Returns the step of the model that matches a log line.
     ///
     /// @param inbox all packets that were ever sent to the host
-    /// @throws DifferenceException if the model has no matching step
+    /// @throws StepMismatchException if the model has no matching step
     LoggedStep matchStep(
             int hostIndex,
             Object hostState,

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Decodes model values from the JSON that the runtime's `StepValues` writes to step logs.
+/// Decodes model values from the JSON that the runtime's `StepLogJson` writes to step logs.
 final class LoggedValueDecoder {
 
     /// The JSON key that holds the name of a record's type.

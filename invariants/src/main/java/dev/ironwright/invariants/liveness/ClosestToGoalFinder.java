@@ -64,7 +64,7 @@ final class ClosestToGoalFinder {
 
     /// Returns the index of the closest state.
     ///
-    /// @throws LivenessLimits.LimitReached if a limit is reached
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
     int closestStateIndex() {
         var successorBuffer = new SuccessorBuffer(stateGraph);
         return IntStream.range(0, stateGraph.size())

@@ -40,7 +40,7 @@ final class LassoDecider {
     /// Decides a claim.
     ///
     /// @param fairnessAssumptions the fairness assumptions
-    /// @throws LivenessLimits.LimitReached if a limit is reached
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
     LivenessClaimResult decide(ClaimType claimType, List<Fairness> fairnessAssumptions) {
         var bindings = bindingEnumerator.of(claimType, () -> LassoDecider::evaluatePredicates);
         var warnings = new ArrayList<String>();

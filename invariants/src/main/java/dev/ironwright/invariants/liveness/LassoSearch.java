@@ -25,7 +25,7 @@ final class LassoSearch {
 
     /// Returns a counterexample with a shortest stem, if there is one.
     ///
-    /// @throws LivenessLimits.LimitReached if a limit is reached
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
     Optional<FoundLasso> findLasso(ViolationPattern violationPattern) {
         if (violationPattern.triggerStates().isEmpty()) {
             return Optional.empty();

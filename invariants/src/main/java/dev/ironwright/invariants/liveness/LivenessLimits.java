@@ -65,7 +65,7 @@ final class LivenessLimits {
 
     /// Runs work that checks the time limit and cancellation before each call into model code.
     ///
-    /// @throws LimitReached if that ends the work
+    /// @throws LimitReachedException if that ends the work
     <T> T enforceDuring(Tables tables, Supplier<T> work) {
         return tables.invoker()
                 .runUnless(() -> searchControl.stopped() || isOutOfTime(), work)
@@ -76,7 +76,7 @@ final class LivenessLimits {
 
     /// Aborts the current computation if a limit has been reached.
     ///
-    /// @throws LimitReached if a limit has been reached
+    /// @throws LimitReachedException if a limit has been reached
     void throwIfExceeded() {
         exceededLimit(0)
                 .ifPresent(limit -> {

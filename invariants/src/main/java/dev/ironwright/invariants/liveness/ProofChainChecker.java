@@ -24,7 +24,7 @@ final class ProofChainChecker {
 
     /// Checks a chain, and returns a report for each binding of its variables.
     ///
-    /// @throws LivenessLimits.LimitReached if a limit is reached
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
     List<ProofChainReport> checkChain(ClaimType chainType) {
         return new FixedTuples(stateGraph.transitionTables())
                 .of(chainType, ProofChainRanker::new).stream().map(this::checkBinding).toList();

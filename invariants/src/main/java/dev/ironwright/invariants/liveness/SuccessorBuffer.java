@@ -30,7 +30,7 @@ final class SuccessorBuffer {
 
     /// Loads the transitions of a state, and returns their number.
     ///
-    /// @throws LivenessLimits.LimitReached if a limit is reached
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
     int loadSuccessors(int stateIndex) {
         if ((++loadCount & LIMIT_CHECK_INTERVAL_MASK) == 0) {
             stateGraph.limits().throwIfExceeded();

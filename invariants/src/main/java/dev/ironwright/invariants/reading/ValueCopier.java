@@ -44,7 +44,7 @@ final class ValueCopier {
         this.instrumentingLoader = instrumentingLoader;
     }
 
-    /// @throws UnreadableException if the value has an unsupported type
+    /// @throws ReadTrackingException if the value has an unsupported type
     Object copy(Object value) {
         return switch (value) {
             case Record typedValue -> copyRecord(typedValue);

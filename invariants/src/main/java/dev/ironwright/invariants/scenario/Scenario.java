@@ -52,7 +52,7 @@ public record Scenario(
     /// Reads a scenario.
     ///
     /// @param fileName the file name, for error messages
-    /// @throws ScenarioException if a line is malformed
+    /// @throws ScenarioSyntaxException if a line is malformed
     public static Scenario parse(String fileName, String text) {
         return ScenarioReader.read(fileName, text);
     }

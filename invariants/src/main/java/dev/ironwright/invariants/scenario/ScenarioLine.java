@@ -10,7 +10,7 @@ public sealed interface ScenarioLine {
 
     /// Parses a single line, such as one typed into a text field.
     ///
-    /// @throws ScenarioException if the line is malformed
+    /// @throws ScenarioSyntaxException if the line is malformed
     static ScenarioLine parse(String text) {
         return ScenarioLineParser.parseLine("line", 1, text.strip());
     }

@@ -25,7 +25,7 @@ final class ScenarioLineParser {
         valueReader = new ValuePatternReader(tokenizer);
     }
 
-    /// @throws ScenarioException if the line is malformed
+    /// @throws ScenarioSyntaxException if the line is malformed
     static ScenarioLine parseLine(String fileName, int lineNumber, String text) {
         if (text.isBlank() || text.startsWith("#")) {
             return new ScenarioLine.BlankOrComment(lineNumber, text.strip());

@@ -15,8 +15,9 @@ import java.util.Set;
 ///
 /// ```java
 /// var scenario = Scenario.parse("duelling.scenario", text);
-/// var instance = scenario.instance(Loader.load(scenario.model()).model(), Map.of());
-/// var replayed = new ScenarioReplayer(instance).follow(scenario);
+/// var model = Loader.load(scenario.modelName()).model();
+/// var instance = scenario.instantiate(model, Map.of());
+/// var replayed = new ScenarioReplayer(instance).replay(scenario);
 /// ```
 ///
 /// This class is not thread-safe, and applies no timeout to the model's code.

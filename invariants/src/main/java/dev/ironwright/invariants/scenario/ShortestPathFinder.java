@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 /// Finds a shortest path from a given state to a goal, a condition or a violation.
 ///
 /// ```java
-/// var finder = new PathFinder(instance, Plan.DEFAULT);
-/// var result = finder.toGoal(trace.last(), "ValueIsLearned", new Control(), listener);
+/// var finder = new ShortestPathFinder(instance, Plan.DEFAULT);
+/// var result = finder.findPathToGoal(trace.last(), "ValueIsLearned", new Control(), listener);
 /// ```
 ///
 /// The resulting trace begins in the given state. A successful search stops its [Control], so

@@ -46,7 +46,7 @@ public final class EventLogJson {
 
     /// Parses an event log.
     ///
-    /// @throws UnreadableException if a line is not a valid event
+    /// @throws InvalidEventException if a line is not a valid event
     public static IoEventLog read(String text) {
         var initialPackets = new HashSet<LoggedPacket>();
         var events = new ArrayList<IoEvent>();

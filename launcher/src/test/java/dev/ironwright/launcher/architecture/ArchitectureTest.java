@@ -131,7 +131,8 @@ class ArchitectureTest {
                                         access.getTarget()
                                                 .getFullName()
                                                 .matches(
-                                                        ".*\\.(SizeReport|Estimate|Growth)\\.(of|all|apply)\\(.*")))
+                                                        ".*\\.(StateSpaceSizeReport|Estimate|Growth)"
+                                                            + "\\.(of|all|estimateAndAdvise|applyBestAdvice)\\(.*")))
                 .because("both front ends must run the same request from invariants/operations")
                 .check(code);
     }

@@ -58,7 +58,7 @@ public record HostSetup(
         return mergedParameters;
     }
 
-    /// Returns [#identityInCluster()] with the name of the cluster.
+    /// Returns [#identity()] with the name of the cluster.
     Map<String, String> identityInCluster(String clusterName) {
         var identityProperties = identity();
         identityProperties.put("cluster", clusterName);

@@ -3,7 +3,7 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.search.SearchContext;
 
-/// A state-space search algorithm. All implementations expand states with a [Worker], and
+/// A state-space search algorithm. All implementations expand states with a [SearchWorker], and
 /// differ in the order of expansion.
 sealed interface SearchAlgorithm extends AutoCloseable
         permits BreadthFirstSearch,

@@ -171,7 +171,7 @@ public sealed interface TraceEvent {
                             + ValueText.formatAsCall(action, parameters);
             case PacketDrop(var packet, var _) -> "the network drops " + ValueText.format(packet);
             case EnvironmentEvent _ ->
-                    throw new IllegalStateException("Event.Happened must override words()");
+                    throw new IllegalStateException("an environment event must override this method");
             case UnrecordedStep() -> "a step";
         };
     }

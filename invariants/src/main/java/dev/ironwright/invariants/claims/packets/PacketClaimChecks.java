@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The [PacketClaimCheck]s for the claims of a `ClaimTable`, indexed by what they read.
+/// The [PacketClaimCheck]s for the claims of a `CachedClaimChecker`, indexed by what they read.
 public final class PacketClaimChecks {
 
     private final Tables transitionTables;

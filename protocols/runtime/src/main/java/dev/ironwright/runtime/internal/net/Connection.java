@@ -37,7 +37,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
         /// Validates the peer's greeting and returns the maximum frame size to accept from it.
         ///
-        /// @throws RefusedException to reject the peer
+        /// @throws PeerRejectedException to reject the peer
         int onGreeting(Connection connection, Greeting greeting) throws PeerRejectedException;
 
         /// Handles a received frame.

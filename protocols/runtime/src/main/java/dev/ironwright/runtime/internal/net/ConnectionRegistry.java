@@ -29,7 +29,7 @@ public final class ConnectionRegistry {
 
     /// Registers a connection under the name in its greeting.
     ///
-    /// @throws RefusedException if the name is unknown, uncertified or in use
+    /// @throws PeerRejectedException if the name is unknown, uncertified or in use
     public void register(Connection connection, Greeting greeting) throws PeerRejectedException {
         var host = greeting.sender();
         if (host.role().equals(CLIENT_ROLE)) {

@@ -32,7 +32,7 @@ final class FrameReader {
 
     /// Returns the next frame, or null if it is incomplete and all input has been consumed.
     ///
-    /// @throws RefusedException when the frame would be too long
+    /// @throws PeerRejectedException when the frame would be too long
     byte @Nullable [] readFrame(ByteBuf in) throws PeerRejectedException {
         if (!readHeader(in)) {
             return null;

@@ -64,7 +64,7 @@ public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCoun
 
     /// Parses the peer's first frame.
     ///
-    /// @throws RefusedException if the frame is a refusal or not a valid greeting
+    /// @throws PeerRejectedException if the frame is a refusal or not a valid greeting
     static Greeting read(byte[] bytes) throws PeerRejectedException {
         var text = new String(bytes, StandardCharsets.UTF_8);
         if (text.startsWith(REJECTION_PREFIX)) {
@@ -132,7 +132,7 @@ public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCoun
 
     /// Verifies that the other side is of the same cluster.
     ///
-    /// @throws RefusedException if a setting differs
+    /// @throws PeerRejectedException if a setting differs
     public void checkSameCluster(Greeting peerGreeting) throws PeerRejectedException {
         requireSameSetting("protocol", cluster.protocol, peerGreeting.cluster.protocol);
         requireSameSetting("cluster", cluster.name, peerGreeting.cluster.name);
