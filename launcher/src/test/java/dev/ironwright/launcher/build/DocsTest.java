@@ -1,13 +1,21 @@
 package dev.ironwright.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+
+import dev.ironwright.launcher.Main;
 import dev.ironwright.launcher.cli.common.ExitCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +46,30 @@ class DocsTest {
             brokenLinks(page).forEach(link -> broken.add(ROOT.relativize(page) + ": " + link));
         }
         assertEquals(List.of(), broken);
+    }
+
+    @Tag("integration")
+    @Test
+    void referenceListsEveryVariableOfATraceWithFaults(@TempDir Path folder) throws IOException {
+        var traceFile = folder.resolve("trace.itf.json");
+        var discardedOutput = new PrintStream(OutputStream.nullOutputStream());
+        var arguments =
+                new String[] {"check", "leader-vote:forgets-the-vote", "--trace", "" + traceFile};
+        assertEquals(12, Main.run(arguments, discardedOutput, discardedOutput));
+        var trace = JsonParser.parseString(Files.readString(traceFile)).getAsJsonObject();
+        var variables = trace.getAsJsonArray("vars");
+        assertTrue(variables.contains(new JsonPrimitive("environment")));
+        var reference = Files.readString(ROOT.resolve("docs/reference.md"));
+        for (var variable : variables) {
+            var tableRow = "(?m)^\\| [^|\\n]*`%s`[^|\\n]* \\|".formatted(variable.getAsString());
+            assertTrue(Pattern.compile(tableRow).matcher(reference).find(), variable::toString);
+        }
+    }
+
+    @Test
+    void documentedSarifUploadAlsoRunsAfterAViolation() throws IOException {
+        var page = Files.readString(ROOT.resolve("docs/build.md"));
+        assertTrue(Pattern.compile("upload-sarif@\\w+\\s+if: always").matcher(page).find());
     }
 
     @Test

@@ -198,4 +198,14 @@ final class ClusterConfigurationTest {
         var file = Files.write(folder.resolve("cluster.conf"), text.getBytes(encoding));
         assertEquals("höhle", ClusterConfiguration.read(file, new EchoCode()).name());
     }
+
+    @Test
+    void flagValuesAreAcceptedInAnyCase() throws Exception {
+        var publicServer = "host.replica0 = 0.0.0.0:7400\nset.others = 0\n";
+        assertTrue(read(publicServer + "open = True\ntransport = UDP").udp());
+        var error =
+                assertThrows(
+                        BadConfigurationException.class, () -> read(publicServer + "open = FALSE"));
+        assertTrue(error.getMessage().contains("open = true"), error.getMessage());
+    }
 }

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Validates the entries of a `cluster.conf` file and builds a [ClusterConfiguration].
@@ -181,17 +180,18 @@ public final class ClusterConfigReader {
     }
 
     /// Reads a configuration key that has two allowed values. Returns true if its value is
-    /// `trueValue`, and false if it is `falseValue` or the key is absent.
+    /// `trueValue`, and false if it is `falseValue` or the key is absent. Letter case is ignored.
     private boolean readFlag(String key, String trueValue, String falseValue)
             throws BadConfigurationException {
         var entry = file.entry(key).orElse(new Entry(falseValue, 0));
-        if (!Set.of(trueValue, falseValue).contains(entry.value())) {
+        boolean isTrue = entry.value().equalsIgnoreCase(trueValue);
+        if (!isTrue && !entry.value().equalsIgnoreCase(falseValue)) {
             throw file.error(
                     entry.lineNumber(),
                     "expected %s or %s, but found %s = %s"
                             .formatted(trueValue, falseValue, key, entry.value()));
         }
-        return entry.value().equals(trueValue);
+        return isTrue;
     }
 
     /// Validates the protocol parameters by starting a host with them. If a single parameter
