@@ -8,5 +8,5 @@ package dev.ironwright.protocols;
 public non-sealed interface HostSharedAction<H, S> extends Action<H> {
 
     /// Returns the outcome for the host `at`, given its state and the shared variables.
-    Outcome<H> step(H self, S sharedVariables, Local at);
+    Outcome<H> step(H self, S shared, Local at);
 }

@@ -15,15 +15,15 @@ public interface Local {
     /// Returns the hosts with the given state class.
     ///
     /// @throws IllegalArgumentException if there is no such role
-    List<HostId> hosts(Class<?> stateClass);
+    List<HostId> hosts(Class<?> role);
 
     /// Returns the only host with the given state class.
     ///
     /// @throws NotOneHostException if the role does not have exactly one host
-    default HostId host(Class<?> stateClass) {
-        var roleHosts = hosts(stateClass);
+    default HostId host(Class<?> role) {
+        var roleHosts = hosts(role);
         if (roleHosts.size() != 1) {
-            throw new NotOneHostException(stateClass, roleHosts);
+            throw new NotOneHostException(role, roleHosts);
         }
         return roleHosts.getFirst();
     }

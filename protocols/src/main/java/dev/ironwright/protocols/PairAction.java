@@ -10,6 +10,6 @@ package dev.ironwright.protocols;
 /// @param <O> the state type of the other host
 public non-sealed interface PairAction<H, O> extends Action<H> {
 
-    /// Returns the outcome for the host `at` in the state `self`, paired with `otherHost`.
-    Outcome<H> step(H self, At<O> otherHost, Local at);
+    /// Returns the outcome for the host `at` in the state `self`, paired with `other`.
+    Outcome<H> step(H self, At<O> other, Local at);
 }

@@ -8,5 +8,5 @@ package dev.ironwright.protocols;
 public non-sealed interface ReadHosts<S, H> extends Action<S> {
 
     /// Returns the outcome, given the shared variables and the host states.
-    Outcome<S> step(S sharedVariables, Hosts<H> hosts);
+    Outcome<S> step(S shared, Hosts<H> hosts);
 }

@@ -17,5 +17,5 @@ public non-sealed interface ReadInbox<H, M extends Message> extends Action<H> {
     }
 
     /// Returns the outcome for the host `at`, given the packets that [#reads] selects.
-    Outcome<H> step(H self, Inbox<M> inbox, Local at);
+    Outcome<H> step(H self, Inbox<M> in, Local at);
 }

@@ -14,6 +14,6 @@ package dev.ironwright.protocols;
 /// @param <M> the message type: a record, or a sealed interface of several
 public non-sealed interface Receive<H, M extends Message> extends Action<H> {
 
-    /// Returns the outcome of delivering `packet` to the host `at` in the state `self`.
-    Outcome<H> step(H self, Packet<M> packet, Local at);
+    /// Returns the outcome of delivering `in` to the host `at` in the state `self`.
+    Outcome<H> step(H self, Packet<M> in, Local at);
 }
