@@ -20,8 +20,8 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
     /// @param ballots the number of proposers, each with one ballot
     /// @param learns whether the learner receives votes; false makes the state space smaller
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 3) int ballots,
-            @Default("3") @Range(min = 1, max = 5) int acceptors,
+            @Default("2") @Range(min = 1, max = 200) int ballots,
+            @Default("3") @Range(min = 1, max = 11) int acceptors,
             @Default("true") boolean learns) {
 
         boolean hasCompetition() {
@@ -91,8 +91,9 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
                 .broadcast(at.hosts(Acceptor.class), new Prepare(ballot));
     }
 
+    /// The first three proposers prefer different colours. A colour does not identify a ballot.
     private static Colour wishOf(int ballot) {
-        return Colour.values()[ballot - 1];
+        return Colour.values()[List.of(0, 1, 2, 1, 0, 2, 0, 2).get((ballot - 1) % 8)];
     }
 
     /// A proposer collects promises until it has proposed.

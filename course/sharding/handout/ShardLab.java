@@ -17,10 +17,10 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
     /// @param moves the number of times that each account moves
     /// @param payments the number of one-coin payments per customer
     public record Bounds(
-            @Default("2") @Range(min = 2, max = 4) int servers,
-            @Default("1") @Range(min = 1, max = 3) int accounts,
-            @Default("2") @Range(min = 1, max = 5) int moves,
-            @Default("2") @Range(min = 1, max = 3) int payments) {
+            @Default("2") @Range(min = 2, max = 6) int servers,
+            @Default("1") @Range(min = 1, max = 6) int accounts,
+            @Default("2") @Range(min = 1, max = 150) int moves,
+            @Default("2") @Range(min = 1, max = 150) int payments) {
 
         List<Keys> ranges() {
             return IntStream.range(0, accounts)

@@ -14,18 +14,19 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
 
     /// The bounds of the search.
     ///
-    /// @param views the number of views; replica0 leads view 0, replica1 view 1, and so on
+    /// @param views the number of views; replica0 leads view 0, replica1 view 1, and so on in a cycle
     /// @param orders the maximum length of a log
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 3) int views,
-            @Default("1") @Range(min = 1, max = 3) int orders) {
+            @Default("2") @Range(min = 1, max = 200) int views,
+            @Default("1") @Range(min = 1, max = 60) int orders) {
 
         boolean hasViewChange() {
             return views > 1;
         }
     }
 
-    /// The orders that leaders append: apples in view 0, bread in view 1, cheese in view 2.
+    /// The orders that leaders append: apples in view 0, bread in view 1, cheese in view 2, and a mix
+    /// in later views. An order does not identify a view.
     public enum Order {
         APPLES,
         BREAD,
@@ -89,7 +90,9 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
             if (!leads(self, at)) return skip("is not the leader");
             if (self.log().size() == bounds.orders()) return skip("the log is full");
             var log = new ArrayList<>(self.log());
-            log.add(Order.values()[self.view()]);
+            int kind =
+                    self.view() < 3 ? self.view() : self.view() / 3 + 2 * self.view() + log.size();
+            log.add(Order.values()[kind % 3]);
             return to(new Replica(self.view(), self.view(), log, self.served()))
                     .broadcast(at.peers(), new Log(self.view(), log));
         }
@@ -174,7 +177,7 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
     public record LastViewServes(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            return replica.id().index() == bounds.views() - 1
+            return replica.id().index() == (bounds.views() - 1) % REPLICAS
                     && replica.state().followed() == bounds.views() - 1
                     && !replica.state().served().isEmpty();
         }
@@ -199,7 +202,8 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
             var state = replica.state();
             return state.followed() == last
                     && state.log().size() == bounds.orders()
-                    && (replica.id().index() != last || state.served().equals(state.log()));
+                    && (replica.id().index() != last % REPLICAS
+                            || state.served().equals(state.log()));
         }
     }
 

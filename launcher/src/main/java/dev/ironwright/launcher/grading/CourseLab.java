@@ -66,6 +66,7 @@ public record CourseLab(
                         readSources(folder.resolve("handout")),
                         readSources(folder.resolve("hidden")));
         lab.validateRequiredFiles();
+        lab.levels().forEach(lab::requireHiddenRulesInHiddenLevel);
         return lab;
     }
 
@@ -112,6 +113,21 @@ public record CourseLab(
                         ("in the lab %s, hidden/%s would replace a submitted file;"
                                         + " rename or remove it")
                                 .formatted(folder, fileName));
+            }
+        }
+    }
+
+    /// Students receive the public levels, so these must not depend on a hidden rule check.
+    private void requireHiddenRulesInHiddenLevel(LabLevel level) {
+        if (level.usesHiddenClaims() || !(level.task() instanceof StudentTask.ModelTask task)) {
+            return;
+        }
+        for (var ruleName : task.ruleNames()) {
+            if (PublicLab.declaresRecord(hiddenSources, ruleName)) {
+                throw new LabException(
+                        ("in the lab %s, the public level “%s” uses the hidden rule check %s; add"
+                                        + " \"hidden\": true to the level")
+                                .formatted(folder, level.name(), ruleName));
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -55,10 +56,53 @@ record GradedModel(
     ///     pointless
     record LevelCheckResult(LevelOutcome outcome, boolean hasHangingStep) {}
 
-    /// Checks the submission in each of the level's configurations, up to the first that fails.
+    /// Runs the level's searches, walks and rule checks, up to the first that fails.
     LevelCheckResult checkLevel(LabLevel level, Plan searchPlan) {
-        // Invalid bounds are reported even if the submission fails before they are used.
+        var task = (StudentTask.ModelTask) level.task();
+        // An invalid level is reported even if the submission fails before that part is used.
         level.boundConfigurations().forEach(bounds -> validateBounds(level, bounds));
+        task.walks().forEach(walks -> validateBounds(level, walks.bounds()));
+        var ruleGrader = new RuleGrader(lab, level, task.ruleNames(), submittedModel);
+        var searchResult = searchConfigurations(level, searchPlan);
+        if (!searchResult.outcome().hasPassed()) {
+            return searchResult;
+        }
+        return findWalkFailure(level, task.walks())
+                .or(() ->
+                        ruleGrader
+                                .findFailure()
+                                .map(failure -> new LevelCheckResult(failure, false)))
+                .orElse(searchResult);
+    }
+
+    /// Takes the walks, and returns the result of the first that fails or runs out of time.
+    Optional<LevelCheckResult> findWalkFailure(LabLevel level, List<LevelWalks> allWalks) {
+        for (var walks : allWalks) {
+            var instance = instantiate(level, walks.bounds());
+            var walkReport = walks.run(instance, level.maxSearchTime());
+            if (walkReport.verdict() instanceof Verdict.HoldsWithin(var limit, var _, var _)
+                    && limit == Verdict.Limit.DEPTH) {
+                continue;
+            }
+            var outcome =
+                    StudentFeedback.ofFailedWalks(
+                            level,
+                            new SimulationDocument(instance, submittedModel.sources(), walkReport));
+            return Optional.of(
+                    new LevelCheckResult(
+                            LabLevel.prefixWithBounds(walks.bounds(), outcome),
+                            isHangingStep(walkReport.verdict())));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isHangingStep(Verdict verdict) {
+        return verdict instanceof Verdict.Failed(var error, var _)
+                && error.kind() == Mistake.Kind.STEP_HANGS;
+    }
+
+    /// Searches each of the level's configurations exhaustively, up to the first that fails.
+    private LevelCheckResult searchConfigurations(LabLevel level, Plan searchPlan) {
         int configurationCount = level.boundConfigurations().size();
         for (var bounds : level.boundConfigurations()) {
             var checkResult =
@@ -70,9 +114,7 @@ record GradedModel(
                             ? feedback.withNamesOnly(level)
                             : feedback.withCounterexample(level);
             if (!outcome.hasPassed() || configurationCount == 1) {
-                boolean hasHangingStep =
-                        checkResult.report().verdict() instanceof Verdict.Failed(var error, var _)
-                                && error.kind() == Mistake.Kind.STEP_HANGS;
+                boolean hasHangingStep = isHangingStep(checkResult.report().verdict());
                 return new LevelCheckResult(level.labelWithBounds(bounds, outcome), hasHangingStep);
             }
         }

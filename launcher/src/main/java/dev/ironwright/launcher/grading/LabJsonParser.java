@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Parses and validates `labObject.json`, the definition of a course exercise.
+/// Parses and validates `lab.json`, the definition of a course exercise.
 final class LabJsonParser {
 
     private static final String QUESTIONS_KEY = "questions";
@@ -28,6 +29,8 @@ final class LabJsonParser {
     private static final String CLAIM_KEY = "claim";
     private static final String BUGS_KEY = "bugs";
     private static final String CORRECT_VARIANTS_KEY = "right";
+    private static final String WALKS_KEY = "walks";
+    private static final String RULES_KEY = "rules";
     private static final int MAX_POINTS = 1_000_000;
 
     private final String fileName;
@@ -79,6 +82,8 @@ final class LabJsonParser {
                         CLAIM_KEY,
                         BUGS_KEY,
                         CORRECT_VARIANTS_KEY,
+                        WALKS_KEY,
+                        RULES_KEY,
                         "hidden",
                         "bounds",
                         "time",
@@ -91,9 +96,7 @@ final class LabJsonParser {
                 Optional.ofNullable(levelObject.get("hidden")).map(this::parseHidden).orElse(false),
                 parseBoundConfigurations(levelObject),
                 parseTimeLimit(levelObject),
-                levelObject.has("depth")
-                        ? readPositiveInt(levelObject, "depth", Integer.MAX_VALUE)
-                        : Integer.MAX_VALUE,
+                optionalPositiveInt(levelObject, "depth", Integer.MAX_VALUE),
                 optionalStringMap(levelObject, "hints"));
     }
 
@@ -116,6 +119,11 @@ final class LabJsonParser {
     }
 
     private StudentTask parseTask(JsonObject levelObject) {
+        if (Stream.of(QUESTIONS_KEY, BUGS_KEY, EXECUTION_KEY).anyMatch(levelObject::has)
+                && Stream.of(WALKS_KEY, RULES_KEY).anyMatch(levelObject::has)) {
+            throw invalidValueError(
+                    "walks and rules", "omitted from a level with questions, bugs or an execution");
+        }
         if (levelObject.has(QUESTIONS_KEY)) {
             return new StudentTask.QuestionsTask(readScenarioFileName(levelObject, QUESTIONS_KEY));
         }
@@ -138,7 +146,24 @@ final class LabJsonParser {
                             ? Optional.of(readString(levelObject, CLAIM_KEY))
                             : Optional.empty());
         }
-        return new StudentTask.ModelTask();
+        return new StudentTask.ModelTask(
+                levelObject.has(WALKS_KEY)
+                        ? readArray(levelObject, WALKS_KEY).stream().map(this::parseWalks).toList()
+                        : List.of(),
+                levelObject.has(RULES_KEY) ? readStringList(levelObject, RULES_KEY) : List.of());
+    }
+
+    private LevelWalks parseWalks(JsonElement element) {
+        var walksObject = asObject("each entry of walks", element);
+        rejectUnknownKeys(walksObject, Set.of("bounds", "count", "depth"));
+        return new LevelWalks(
+                optionalStringMap(walksObject, "bounds"),
+                optionalPositiveInt(walksObject, "count", LevelWalks.DEFAULT_COUNT),
+                optionalPositiveInt(walksObject, "depth", LevelWalks.DEFAULT_DEPTH));
+    }
+
+    private int optionalPositiveInt(JsonObject parent, String key, int defaultValue) {
+        return parent.has(key) ? readPositiveInt(parent, key, Integer.MAX_VALUE) : defaultValue;
     }
 
     /// Reads the name of a level's scenario, which must be one of the submitted files.

@@ -43,9 +43,11 @@ public record LabLevel(
 
     /// Names the configuration in an outcome's message, unless the level has only one.
     LevelOutcome labelWithBounds(Map<String, String> bounds, LevelOutcome outcome) {
-        if (boundConfigurations.size() == 1) {
-            return outcome;
-        }
+        return boundConfigurations.size() == 1 ? outcome : prefixWithBounds(bounds, outcome);
+    }
+
+    /// Names the bounds in an outcome's message.
+    static LevelOutcome prefixWithBounds(Map<String, String> bounds, LevelOutcome outcome) {
         var boundsText =
                 bounds.isEmpty()
                         ? "the default bounds"

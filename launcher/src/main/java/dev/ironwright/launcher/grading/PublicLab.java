@@ -192,7 +192,7 @@ public final class PublicLab {
         }
     }
 
-    private static boolean declaresRecord(List<SourceFile> files, String recordName) {
+    static boolean declaresRecord(List<SourceFile> files, String recordName) {
         var declarationPattern =
                 Pattern.compile("\\brecord\\s+" + Pattern.quote(recordName) + "\\b");
         return files.stream().anyMatch(file -> declarationPattern.matcher(file.text()).find());

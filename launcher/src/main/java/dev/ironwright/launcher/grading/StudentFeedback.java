@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.grading;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.CounterexampleWriter;
@@ -23,21 +24,46 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
         var counterexamples = new CounterexampleWriter(report.instance(), sources, documentBuilder);
         counterexamples.addCounterexample(report, false);
         checkResult.goalObstacles().forEach(counterexamples::addGoalObstacle);
-        var detailLines =
+        var verdictSentence = new VerdictSentence(report).fullSentence().toString();
+        return new LevelOutcome(
+                verdict.label(), verdictSentence, hint(level, verdict), render(documentBuilder));
+    }
+
+    /// Returns the feedback for walks that found a failure or ran out of time.
+    static LevelOutcome ofFailedWalks(LabLevel level, SimulationDocument simulation) {
+        var walkReport = simulation.walkReport();
+        var verdict = walkReport.verdict();
+        var summary = withNamesOnly(level, verdict);
+        if (level.usesHiddenClaims() || verdict instanceof Verdict.HoldsWithin) {
+            return summary;
+        }
+        var documentBuilder = new DocumentBuilder();
+        new CounterexampleWriter(simulation.instance(), simulation.sources(), documentBuilder)
+                .addCounterexample(
+                        verdict, "Counterexample from a random walk", walkReport.shrunkFrom());
+        return new LevelOutcome(
+                summary.verdict(), summary.message(), summary.hint(), render(documentBuilder));
+    }
+
+    private static List<String> render(DocumentBuilder documentBuilder) {
+        var lines =
                 new ArrayList<>(
                         DocumentTextRenderer.UNCOLOURED.renderLines(documentBuilder.build()));
-        while (!detailLines.isEmpty() && detailLines.getLast().isBlank()) {
-            detailLines.removeLast();
+        while (!lines.isEmpty() && lines.getLast().isBlank()) {
+            lines.removeLast();
         }
-        var verdictSentence = new VerdictSentence(report).fullSentence().toString();
-        return new LevelOutcome(verdict.label(), verdictSentence, hint(level), detailLines);
+        return lines;
     }
 
     /// Returns feedback that reveals only the names of the failed claims.
     LevelOutcome withNamesOnly(LabLevel level) {
-        var failedClaimList = String.join(", ", failedClaimNames());
+        return withNamesOnly(level, checkResult.report().verdict());
+    }
+
+    private static LevelOutcome withNamesOnly(LabLevel level, Verdict verdict) {
+        var failedClaimList = String.join(", ", failedClaimNames(verdict));
         var verdictSentence =
-                switch (checkResult.report().verdict()) {
+                switch (verdict) {
                     case Verdict.Holds _ -> "Holds.";
                     case Verdict.HoldsWithin _ ->
                             "The search reached a limit before it was complete.";
@@ -48,19 +74,22 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
                     case Verdict.Unreached _ -> "Not reached: " + failedClaimList + ".";
                     case Verdict.Failed _ -> "An action or claim failed at run time.";
                 };
-        return new LevelOutcome(
-                checkResult.report().verdict().label(), verdictSentence, hint(level), List.of());
+        return new LevelOutcome(verdict.label(), verdictSentence, hint(level, verdict), List.of());
     }
 
-    private String hint(LabLevel level) {
-        var verdictLabel = Stream.of(checkResult.report().verdict().label());
+    private static String hint(LabLevel level, Verdict verdict) {
+        var verdictLabel = Stream.of(verdict.label());
         return level.firstHintFor(
-                Stream.concat(failedClaimNames().stream(), verdictLabel).toList());
+                Stream.concat(failedClaimNames(verdict).stream(), verdictLabel).toList());
     }
 
     /// Returns the names of the violated claims or unreached goals.
     List<String> failedClaimNames() {
-        return switch (checkResult.report().verdict()) {
+        return failedClaimNames(checkResult.report().verdict());
+    }
+
+    private static List<String> failedClaimNames(Verdict verdict) {
+        return switch (verdict) {
             case Verdict.Violated safetyViolation -> List.of(safetyViolation.property());
             case Verdict.NotLive livenessViolation -> List.of(livenessViolation.property());
             case Verdict.BrokenLink brokenLink -> List.of(brokenLink.property());

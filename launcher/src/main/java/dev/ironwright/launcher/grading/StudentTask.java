@@ -7,7 +7,16 @@ import java.util.Optional;
 sealed interface StudentTask {
 
     /// The student must complete a protocol so that the lab's claims hold.
-    record ModelTask() implements StudentTask {}
+    ///
+    /// @param walks the walks to take after the exhaustive searches
+    /// @param ruleNames the names of the rule checks to run last
+    record ModelTask(List<LevelWalks> walks, List<String> ruleNames) implements StudentTask {
+
+        public ModelTask {
+            walks = List.copyOf(walks);
+            ruleNames = List.copyOf(ruleNames);
+        }
+    }
 
     /// The student must write claims that detect seeded bugs and hold for correct protocols.
     ///

@@ -11,6 +11,8 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Claim;
 
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /// Describes the verdict of a check, for the terminal, the window, JUnit and CI reports.
@@ -71,11 +73,7 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                     new Sentence(
                             startsFromTrace ? Severity.CAUTION : Severity.BAD,
                             "Not reached: ",
-                            "%s %s true in none of the %s."
-                                    .formatted(
-                                            TextFormat.joinWithAnd(unreachedGoals),
-                                            unreachedGoals.size() == 1 ? "is" : "are",
-                                            describeStateCount()));
+                            describeUnreachedGoals(unreachedGoals));
             case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }
@@ -143,6 +141,17 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
             case CONSTRAINT -> "a bound truncates some behaviours";
             case UNSUPPORTED -> "symbolic search does not support liveness claims";
         };
+    }
+
+    private String describeUnreachedGoals(List<String> goalNames) {
+        var subject = TextFormat.joinWithAnd(goalNames) + (goalNames.size() == 1 ? " is" : " are");
+        if (!report.census().states().equals(BigInteger.ONE)) {
+            return "%s true in none of the %s.".formatted(subject, describeStateCount());
+        }
+        return "%s false in the %s, and no step within the bounds leads to another state."
+                .formatted(
+                        subject,
+                        startsFromTrace ? "last state of the given trace" : "initial state");
     }
 
     private String describeViolation(Verdict.Violated verdict) {

@@ -162,6 +162,13 @@ record GoalSearch(
                             + (checkArguments.searchPlan().order().shortest()
                                     ? "; no shorter trace exists."
                                     : "; a shorter trace may exist.");
+            case ShortestPathFinder.PathResult.Unreachable(var searchStatistics)
+                    when searchStatistics.distinct() == 1 ->
+                    style.styleError("Not reached: ")
+                            + goalName
+                            + " is false in the "
+                            + (parsedOptions.hasOption("--from") ? "start" : "initial")
+                            + " state, and no step within the bounds leads to another state.";
             case ShortestPathFinder.PathResult.Unreachable(var searchStatistics) ->
                     style.styleError("Not reached: ")
                             + goalName
