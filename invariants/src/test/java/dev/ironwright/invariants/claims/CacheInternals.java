@@ -94,7 +94,7 @@ final class CacheInternals {
             case PASSING_PAIRS ->
                     valuesOf("PassingValuePairCache", "passingPairs", BitMatrix.class);
 
-            case PACKET_MASKS -> valuesOf("PerPacketClaimCheck", "passed", BitMatrix.class);
+            case PACKET_MASKS -> valuesOf("PerPacketClaimCheck", "passingPairs", BitMatrix.class);
             case STEPS ->
                     valuesOf("StepClaimCache$CacheGeneration", "passingEvents", BitMatrix.class);
             default -> throw new IllegalArgumentException(cache + " has no bit matrix");
