@@ -32,8 +32,8 @@ import java.util.Set;
 /// The bytecode that a model can reach, indexed by the fields and methods that it uses. Not
 /// thread-safe.
 ///
-/// Instance methods are matched by name and descriptor, which includes every override. Pictures
-/// cannot affect a verdict, and [TextConversions] accounts for `toString`, so both are omitted.
+/// Instance methods are matched by name and descriptor, which includes every override. The index
+/// omits pictures that no other code calls, and `toString`, which [TextConversions] covers.
 final class BytecodeIndex {
 
     private final ModelClassIndex classIndex;
@@ -42,21 +42,31 @@ final class BytecodeIndex {
     private final ListMultimap<String, Call> callSitesBySignature = ArrayListMultimap.create();
     private final ListMultimap<ClassDesc, Call> functions = ArrayListMultimap.create();
     private final ListMultimap<String, Site> fieldReadSites = ArrayListMultimap.create();
+    private final Map<ClassDesc, ClassModel> uncalledPictures = new HashMap<>();
     private final List<Site> instructions = new ArrayList<>();
 
     /// @param rootClassNames the internal names of the model's entry points
     BytecodeIndex(Class<?> protocolClass, Set<String> rootClassNames) {
         classIndex = new ModelClassIndex(protocolClass);
-        classIndex.reachableFrom(rootClassNames).forEach(this::indexClass);
+        var reachableClasses = classIndex.reachableFrom(rootClassNames);
+        for (var type : reachableClasses) {
+            classesByName.put(type.thisClass().asInternalName(), type);
+            if (isOnlyPicture(type)) {
+                uncalledPictures.put(type.thisClass().asSymbol(), type);
+            }
+        }
+        reachableClasses.stream().filter(type -> !isOnlyPicture(type)).forEach(this::indexClass);
+    }
+
+    private static boolean isOnlyPicture(ClassModel type) {
+        return type.interfaces().size() == 1
+                && type.interfaces()
+                        .getFirst()
+                        .name()
+                        .equalsString(ClassFiles.internalName(Picture.class));
     }
 
     private void indexClass(ClassModel type) {
-        classesByName.put(type.thisClass().asInternalName(), type);
-        if (type.interfaces().stream()
-                .anyMatch(
-                        it -> it.asInternalName().equals(ClassFiles.internalName(Picture.class)))) {
-            return;
-        }
         for (var method : type.methods()) {
             boolean isToString =
                     method.methodName().equalsString("toString")
@@ -74,6 +84,10 @@ final class BytecodeIndex {
             var call = Call.at(site);
             if (call != null) {
                 callSitesBySignature.put(call.signature(), call);
+                var calledPicture = uncalledPictures.remove(call.owner());
+                if (calledPicture != null) {
+                    indexClass(calledPicture);
+                }
                 if (call.isDeferred()) {
                     functions.put(call.captureType().returnType(), call);
                 }

@@ -51,6 +51,10 @@ class ObservedDifferencesTest {
                 record Pair<A>(A value) {}
                 record Box($TYPE value) {}
                 record Memory(Optional<Box> box) {}
+                record Label(Memory memory) implements Picture {
+                    public Shape shape() { return first(List.of(memory + "")).isEmpty() ? null : nothing(); }
+                    static Object head(Box box) { return first((Iterable<?>) (Object) box.value()); }
+                }
                 static <T> T first(Iterable<T> all) { return all.iterator().next(); }
                 static <T> T same(T value) { return value; }
                 static <T> void fill(Collection<T> to, Collection<T> from) { to.addAll(from); }
