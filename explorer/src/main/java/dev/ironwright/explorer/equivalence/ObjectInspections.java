@@ -2,7 +2,7 @@ package dev.ironwright.explorer.equivalence;
 
 import dev.ironwright.explorer.equivalence.MethodBody.Site;
 import dev.ironwright.protocols.internal.ImmutableTypes;
-import dev.ironwright.protocols.internal.ModelConstants;
+import dev.ironwright.protocols.internal.bytecode.ModelConstants;
 
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
