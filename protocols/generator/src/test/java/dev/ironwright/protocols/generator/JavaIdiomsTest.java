@@ -113,7 +113,7 @@ class JavaIdiomsTest {
         return Loader.compile(
                 FILE.matcher(files)
                         .results()
-                        .map(it -> new SourceFile(it.group(1), it.group(2)))
+                        .map(match -> new SourceFile(match.group(1), match.group(2)))
                         .toList());
     }
 }

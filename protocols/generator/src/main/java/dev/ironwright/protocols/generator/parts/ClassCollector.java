@@ -179,7 +179,7 @@ final class ClassCollector {
         var readsBounds =
                 hostClasses.stream()
                         .flatMap(host -> host.start().parameters().stream())
-                        .anyMatch(it -> it.type().equals(modelSource.bounds()));
+                        .anyMatch(parameter -> parameter.type().equals(modelSource.bounds()));
         if (readsBounds || runsAsServer) {
             classes.add(modelSource.boundsClass());
         }
@@ -188,9 +188,9 @@ final class ClassCollector {
                     .instance()
                     .setup()
                     .programs()
-                    .ifPresent(it -> classes.add(it.conversation()));
+                    .ifPresent(programs -> classes.add(programs.conversation()));
             Optional.ofNullable(modelSource.model().type().getAnnotation(Replicated.class))
-                    .ifPresent(it -> classes.add(it.value()));
+                    .ifPresent(replicated -> classes.add(replicated.value()));
         }
         classes.stream()
                 .flatMap(type -> modelSource.outermost(type).stream())

@@ -42,9 +42,9 @@ final class ImportResolver {
         var staticImports = new TreeSet<String>();
         for (var name : Tokens.unqualifiedNames(classCode)) {
             typeNamed(name, file)
-                    .filter(it ->
+                    .filter(canonicalName ->
                             Stream.of("java.lang", layout.basePackage(), file)
-                                    .noneMatch(scope -> it.equals(scope + "." + name)))
+                                    .noneMatch(scope -> canonicalName.equals(scope + "." + name)))
                     .ifPresent(typeImports::add);
             table.ownerOfImportedMember(name)
                     .map(this::canonicalName)

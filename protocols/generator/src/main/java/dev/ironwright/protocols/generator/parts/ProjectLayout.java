@@ -141,7 +141,7 @@ record ProjectLayout(
     /// Returns the shortest name by which a file with imports can refer to the class.
     String shortName(Class<?> type) {
         return findDeclaration(modelSource, type)
-                .filter(it -> roleWithState(it).isEmpty())
+                .filter(declaredType -> roleWithState(declaredType).isEmpty())
                 .map(Declared::name)
                 .orElseGet(() -> relativeName(type));
     }

@@ -51,7 +51,7 @@ final class RuntimeFiles {
 
     RuntimeFiles(ProjectLayout layout, TypeNames types) {
         var names = new LinkedHashSet<>(SupportTypes.STANDARD);
-        types.table().usedSymbols().forEach(it -> SupportTypes.replacing(it).ifPresent(names::add));
+        types.table().usedSymbols().forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
         var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
         for (var name : names) {
             var text = readSource(name);
@@ -59,10 +59,10 @@ final class RuntimeFiles {
                 text =
                         SIMPLE_NAME
                                 .matcher(text)
-                                .replaceAll(it ->
-                                        names.contains(it.group())
-                                                ? types.runtime(it.group())
-                                                : it.group());
+                                .replaceAll(match ->
+                                        names.contains(match.group())
+                                                ? types.runtime(match.group())
+                                                : match.group());
             }
             sourcesByClassName.put(
                     types.runtime(name), "package " + layout.runtimePackage() + ";\n\n" + text);
@@ -86,7 +86,7 @@ final class RuntimeFiles {
     }
 
     private static String enumText(Class<?> type) {
-        var constants = Arrays.stream(type.getEnumConstants()).map(it -> ((Enum<?>) it).name());
+        var constants = Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name());
         return "/// The constants of the modelling API's enum.\npublic enum %s {\n    %s\n}\n"
                 .formatted(type.getSimpleName(), constants.collect(Collectors.joining(",\n    ")));
     }

@@ -51,7 +51,7 @@ final class SharedMemberText {
                 declaringType.type().isInterface()
                         && member instanceof FieldDeclaration field
                         && field.getModifiers().stream()
-                                .noneMatch(it -> it.getKeyword() == Modifier.Keyword.FINAL);
+                                .noneMatch(modifier -> modifier.getKeyword() == Modifier.Keyword.FINAL);
         lines.add(
                 (isConstant ? "static final " : "static ")
                         + Indent.stripContinuationLines(

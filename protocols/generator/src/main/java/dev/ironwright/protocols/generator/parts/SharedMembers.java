@@ -56,10 +56,10 @@ final class SharedMembers {
             // An initializer block may assign or fill any field that it mentions.
             return !CheckerOnly.isUsedIn(member)
                     && Symbols.in(member).stream()
-                            .anyMatch(it ->
-                                    it.kind().isField()
-                                            && it.isMemberOf(home.symbol())
-                                            && usedSymbols.contains(it));
+                            .anyMatch(symbol ->
+                                    symbol.kind().isField()
+                                            && symbol.isMemberOf(home.symbol())
+                                            && usedSymbols.contains(symbol));
         }
         return !member.isTypeDeclaration()
                 && (isRetained(member)
@@ -70,8 +70,8 @@ final class SharedMembers {
     /// anyway keeps the servers' code digest when hosts stop using it.
     private static boolean isRetained(BodyDeclaration<?> member) {
         return member.getAnnotationByClass(SuppressWarnings.class)
-                        .flatMap(it ->
-                                it.findFirst(
+                        .flatMap(annotation ->
+                                annotation.findFirst(
                                         StringLiteralExpr.class,
                                         text -> text.getValue().equals("unused")))
                         .isPresent()
@@ -111,7 +111,7 @@ final class SharedMembers {
                 var symbols = Symbols.reachableFrom(member);
                 model.homes().stream()
                         .filter(type ->
-                                symbols.stream().anyMatch(it -> it.isMemberOf(type.symbol())))
+                                symbols.stream().anyMatch(symbol -> symbol.isMemberOf(type.symbol())))
                         .forEach(type -> addInitializers(type, initializedTypes, members));
                 members.add(text);
             }

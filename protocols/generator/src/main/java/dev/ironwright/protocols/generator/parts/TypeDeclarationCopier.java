@@ -118,7 +118,7 @@ record TypeDeclarationCopier(
 
         if (node instanceof SimpleName name && isRecordConstructorName(type, name)) {
             var modifier = packageLayout.roleWithState(type).isPresent() ? "" : "public ";
-            return typeNames.replace(name).map(it -> modifier + it);
+            return typeNames.replace(name).map(constructorName -> modifier + constructorName);
         }
         if (node instanceof Modifier modifier && isConstructorAccessModifier(type, modifier)) {
             return Optional.of("");
@@ -181,10 +181,10 @@ record TypeDeclarationCopier(
     /// Replaces the `permits` clause of a sealed type's header, if any, with the given text.
     private static String withPermitsClause(String declaration, String clause) {
         var tokens = Tokens.significant(declaration);
-        var brace = tokens.stream().filter(it -> it.is("{")).findFirst().orElseThrow();
+        var brace = tokens.stream().filter(token -> token.is("{")).findFirst().orElseThrow();
         var end =
                 tokens.stream()
-                        .filter(it -> it.is("{") || it.is("permits"))
+                        .filter(token -> token.is("{") || token.is("permits"))
                         .findFirst()
                         .orElseThrow();
         var header = declaration.substring(0, end.begin());

@@ -39,7 +39,7 @@ public final class CheckerOnly {
                         || !name.contains(".")
                         || AVAILABLE_PACKAGES.stream().anyMatch(name::startsWith)
                         || symbol.withOwners()
-                                .anyMatch(each -> SupportTypes.replacing(each).isPresent());
+                                .anyMatch(owner -> SupportTypes.replacing(owner).isPresent());
         return isAvailable ? Optional.empty() : Optional.of(topLevelType);
     }
 
@@ -52,7 +52,7 @@ public final class CheckerOnly {
         return member instanceof ConstructorDeclaration
                 ? isUsedIn(member)
                 : Symbols.declaredBy(member).stream()
-                        .anyMatch(each -> cause(each).isPresent() || isUnreferencedAction(each));
+                        .anyMatch(symbol -> cause(symbol).isPresent() || isUnreferencedAction(symbol));
     }
 
     /// Returns whether the node is part of a method, field or type that only the checker uses.
@@ -69,7 +69,7 @@ public final class CheckerOnly {
                 && symbol.members().noneMatch(Symbol::isMessage)
                 && Stream.concat(
                                 Stream.of(symbol),
-                                symbol.members().filter(it -> it.isType() || it.isStatic()))
+                                symbol.members().filter(member -> member.isType() || member.isStatic()))
                         .flatMap(member -> member.references().stream())
                         .filter(reference ->
                                 Nodes.ancestors(reference, AnnotationExpr.class)
@@ -87,13 +87,13 @@ public final class CheckerOnly {
         int previousCount;
         do {
             previousCount = dependencies.size();
-            dependencies.entrySet().removeIf(each -> markIfCaused(each.getKey(), each.getValue()));
+            dependencies.entrySet().removeIf(entry -> markIfCaused(entry.getKey(), entry.getValue()));
         } while (dependencies.size() < previousCount);
     }
 
     private static boolean markIfCaused(Symbol symbol, Set<Symbol> dependencies) {
         symbol.unavailableDependency =
-                dependencies.stream().flatMap(it -> cause(it).stream()).findFirst().orElse(null);
+                dependencies.stream().flatMap(dependency -> cause(dependency).stream()).findFirst().orElse(null);
         return symbol.unavailableDependency != null;
     }
 

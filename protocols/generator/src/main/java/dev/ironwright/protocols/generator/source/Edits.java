@@ -45,10 +45,10 @@ public final class Edits {
             // A deleted declaration takes its comment with it.
             var comment =
                     node.getComment()
-                            .filter(it ->
+                            .filter(ownComment ->
                                     replacement.get().isEmpty()
                                             && node instanceof BodyDeclaration
-                                            && sourceText.begin(it) < sourceText.begin(node));
+                                            && sourceText.begin(ownComment) < sourceText.begin(node));
             var begin = comment.map(sourceText::begin).orElse(sourceText.begin(node));
             replacements.put(new Span(begin, sourceText.end(node)), replacement.get());
         } else {

@@ -27,7 +27,7 @@ public final class Escapes {
                 ? text
                 : Tokens.all(text).stream()
                         .map(Tokens.Token::text)
-                        .map(it -> it.startsWith(TEXT_BLOCK_DELIMITER) ? concatenation(it) : it)
+                        .map(tokenText -> tokenText.startsWith(TEXT_BLOCK_DELIMITER) ? concatenation(tokenText) : tokenText)
                         .collect(Collectors.joining());
     }
 

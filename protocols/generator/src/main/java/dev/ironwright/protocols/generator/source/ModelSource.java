@@ -174,7 +174,7 @@ public record ModelSource(
 
     /// Returns the element of [#types] that the symbol stands for, if any.
     public Optional<Declared> type(Symbol symbol) {
-        return types.stream().filter(each -> each.symbol().equals(symbol)).findFirst();
+        return types.stream().filter(type -> type.symbol().equals(symbol)).findFirst();
     }
 
     /// Returns whether generated code may declare a class of this name for one of the model's.
@@ -210,7 +210,7 @@ public record ModelSource(
     @Deprecated
     public boolean isHome(String name) {
         return homes.stream()
-                .anyMatch(it -> name.equals(it.name()) || name.equals(it.type().getName()));
+                .anyMatch(home -> name.equals(home.name()) || name.equals(home.type().getName()));
     }
 
     /// Returns the method that runs when the given one is called on the protocol object. Returns
@@ -254,9 +254,9 @@ public record ModelSource(
     private boolean isImported(Class<?> owner, String name) {
         var prefix = owner.getCanonicalName();
         return imports.stream()
-                .anyMatch(it ->
-                        it.getNameAsString()
-                                .equals(it.isAsterisk() ? prefix : prefix + "." + name));
+                .anyMatch(importDeclaration ->
+                        importDeclaration.getNameAsString()
+                                .equals(importDeclaration.isAsterisk() ? prefix : prefix + "." + name));
     }
 
     private static Stream<Class<?>> allNestedClasses(Class<?> type) {
@@ -288,10 +288,10 @@ public record ModelSource(
     @Deprecated
     public boolean isOwn(ImportDeclaration importDeclaration) {
         return types.stream()
-                .anyMatch(it ->
+                .anyMatch(type ->
                         importDeclaration
                                 .getNameAsString()
-                                .startsWith(it.type().getPackageName() + "."));
+                                .startsWith(type.type().getPackageName() + "."));
     }
 
     /// Returns the protocol's `setup` method, which may be inherited.
@@ -322,9 +322,9 @@ public record ModelSource(
     public boolean isUsedOutside(TypeDeclaration<?> type, String memberName) {
         return Symbols.of(type).stream()
                 .flatMap(Symbol::members)
-                .filter(each -> each.name().equals(memberName))
-                .flatMap(each -> each.references().stream())
-                .anyMatch(each -> !type.isAncestorOf(each));
+                .filter(member -> member.name().equals(memberName))
+                .flatMap(member -> member.references().stream())
+                .anyMatch(reference -> !type.isAncestorOf(reference));
     }
 
     /// Returns the record that configures hosts: the parameters record if the bounds contain

@@ -72,7 +72,7 @@ final class SymbolResolver {
     private static void correctReceiver(MethodReferenceExpr reference) {
         if (reference.getScope() instanceof TypeExpr scope
                 && scope.getType() instanceof ClassOrInterfaceType receiver
-                && Symbols.of(receiver).filter(it -> it.kind().isVariable()).isPresent()) {
+                && Symbols.of(receiver).filter(symbol -> symbol.kind().isVariable()).isPresent()) {
             reference.setScope(toExpression(receiver));
         }
     }
@@ -129,8 +129,8 @@ final class SymbolResolver {
 
     private Set<TypeElement> supertypes(TypeElement type) {
         var supertypes = new LinkedHashSet<TypeElement>();
-        for (var each : javac.task().getTypes().directSupertypes(type.asType())) {
-            if (each instanceof DeclaredType declared
+        for (var supertypeMirror : javac.task().getTypes().directSupertypes(type.asType())) {
+            if (supertypeMirror instanceof DeclaredType declared
                     && declared.asElement() instanceof TypeElement supertype) {
                 supertypes.add(supertype);
                 supertypes.addAll(supertypes(supertype));
@@ -155,9 +155,9 @@ final class SymbolResolver {
         FileScanner(CompilationUnitTree unit, CompilationUnit syntaxTree, Text text) {
             this.unit = unit;
             syntaxTree.walk(
-                    MethodReferenceExpr.class, each -> referencesByEnd.put(text.end(each), each));
+                    MethodReferenceExpr.class, reference -> referencesByEnd.put(text.end(reference), reference));
             syntaxTree.walk(
-                    ObjectCreationExpr.class, each -> referencesByEnd.put(text.end(each), each));
+                    ObjectCreationExpr.class, creation -> referencesByEnd.put(text.end(creation), creation));
             syntaxTree.findAll(SimpleName.class).stream()
                     .filter(name -> name.getRange().isPresent())
                     .forEach(name -> index(name, text));

@@ -58,7 +58,7 @@ public final class Symbols {
     /// Returns the symbols that a member declares. A field declaration may have several.
     public static List<Symbol> declaredBy(BodyDeclaration<?> member) {
         return member instanceof FieldDeclaration field
-                ? field.getVariables().stream().flatMap(each -> of(each).stream()).toList()
+                ? field.getVariables().stream().flatMap(variable -> of(variable).stream()).toList()
                 : of(member).stream().toList();
     }
 

@@ -52,7 +52,7 @@ record ChoiceParameters(HelperMethodRegistry helperMethods) {
                 .filter(use ->
                         syntaxNode.isAncestorOf(use)
                                 || symbols.stream()
-                                        .anyMatch(it -> !it.isType() && it.encloses(use)))
+                                        .anyMatch(member -> !member.isType() && member.encloses(use)))
                 .anyMatch(use -> !handlesExistingChoice(use));
     }
 

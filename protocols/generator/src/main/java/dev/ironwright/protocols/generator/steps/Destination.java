@@ -60,9 +60,9 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
                         .flatMap(Symbol::members);
         return Stream.concat(hostMembers(), membersOfEnclosingTypes)
                         .filter(member -> isInSameNamespace(member, symbol))
-                        .anyMatch(it -> !it.equals(symbol) && it.generatedName().equals(name))
+                        .anyMatch(member -> !member.equals(symbol) && member.generatedName().equals(name))
                 || symbol.isType()
-                        && role.filter(it -> it.hasFields() && it.stateType().equals(name))
+                        && role.filter(hostRole -> hostRole.hasFields() && hostRole.stateType().equals(name))
                                 .isPresent();
     }
 
@@ -75,14 +75,14 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
     private Stream<Symbol> hostMembers() {
         var stateMembers =
                 role.stream()
-                        .flatMap(it -> HostMembers.of(it).stream())
+                        .flatMap(hostRole -> HostMembers.of(hostRole).stream())
                         .flatMap(member -> Symbols.declaredBy(member).stream());
-        var constants = actions().flatMap(Symbol::members).filter(it -> it.kind().isField());
-        return Stream.of(stateMembers, actions(), constants).flatMap(each -> each);
+        var constants = actions().flatMap(Symbol::members).filter(member -> member.kind().isField());
+        return Stream.of(stateMembers, actions(), constants).flatMap(symbols -> symbols);
     }
 
     private Stream<Symbol> actions() {
-        return role.stream().flatMap(it -> it.actions().stream()).map(Declared::symbol);
+        return role.stream().flatMap(hostRole -> hostRole.actions().stream()).map(Declared::symbol);
     }
 
     /// Returns the model types that enclose the node in generated code too.
@@ -105,9 +105,9 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
         return role.isEmpty()
                 || type.isLocalType()
                 || type.withOwners()
-                        .anyMatch(each ->
-                                nestedCopy.equals(Optional.of(each))
-                                        || HostMembers.has(role.get(), each));
+                        .anyMatch(owner ->
+                                nestedCopy.equals(Optional.of(owner))
+                                        || HostMembers.has(role.get(), owner));
     }
 
     /// Returns whether the modifier is `private` on a member that code in another generated file
@@ -125,7 +125,7 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
     }
 
     private boolean isUsedInOtherFile(Symbol member) {
-        var type = member.withOwners().flatMap(each -> model.type(each).stream()).findFirst();
+        var type = member.withOwners().flatMap(owner -> model.type(owner).stream()).findFirst();
         if (type.isEmpty()) {
             return false;
         }
@@ -134,6 +134,6 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
         return member.isType() && !member.equals(fileType)
                 || fileType.isAction() && role.isEmpty()
                 || member.references().stream()
-                        .anyMatch(it -> !fileType.encloses(it) || CheckerOnly.contains(it));
+                        .anyMatch(reference -> !fileType.encloses(reference) || CheckerOnly.contains(reference));
     }
 }

@@ -284,7 +284,7 @@ final class HelperMethodRegistry {
         if (isInherited) {
             throw new UnconvertibleException("the action calls an inherited method");
         }
-        return method.flatMap(it -> actionHelper(it, scope.declaringType()));
+        return method.flatMap(declaration -> actionHelper(declaration, scope.declaringType()));
     }
 
     private Optional<HelperMethod> actionHelper(MethodDeclaration method, Declared action) {

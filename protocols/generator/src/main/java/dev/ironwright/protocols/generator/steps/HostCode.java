@@ -157,7 +157,7 @@ public record HostCode(
             methodsCalledOnThis(callerSource).stream()
                     .flatMap(name ->
                             helperMethods.convertedHelpers().stream()
-                                    .filter(it -> it.name().equals(name)))
+                                    .filter(helper -> helper.name().equals(name)))
                     .filter(helper -> !calledHelpers.contains(helper))
                     .forEach(calledHelpers::add);
         }

@@ -86,7 +86,7 @@ final class HostFactoryGenerator {
         for (int i = 0; i < calls.size(); i++) {
             var call = calls.get(i);
             var laterCalls = calls.subList(i + 1, calls.size());
-            var isLast = laterCalls.stream().allMatch(it -> hasSameStart(call, it));
+            var isLast = laterCalls.stream().allMatch(laterCall -> hasSameStart(call, laterCall));
             alternatives.add(new StartBody(helperMethods, call, !isLast));
             if (isLast) {
                 break;
@@ -105,7 +105,7 @@ final class HostFactoryGenerator {
 
     private static List<Symbol> freeSymbols(Node code) {
         return Symbols.in(code).stream()
-                .filter(it -> it.declaration().filter(code::isAncestorOf).isEmpty())
+                .filter(symbol -> symbol.declaration().filter(code::isAncestorOf).isEmpty())
                 .toList();
     }
 

@@ -33,13 +33,13 @@ public final class HostMembers {
 
     static boolean has(Role role, Symbol member) {
         return member.isMemberOf(role.state().symbol())
-                && of(role).stream().anyMatch(each -> Symbols.declaredBy(each).contains(member));
+                && of(role).stream().anyMatch(copiedMember -> Symbols.declaredBy(copiedMember).contains(member));
     }
 
     /// @deprecated Use [Symbols#declaredBy].
     @Deprecated
     public static boolean declares(BodyDeclaration<?> member, String name) {
-        return Symbols.declaredBy(member).stream().anyMatch(each -> each.name().equals(name));
+        return Symbols.declaredBy(member).stream().anyMatch(symbol -> symbol.name().equals(name));
     }
 
     private static boolean isCopiedToHost(BodyDeclaration<?> member, Role role) {
@@ -49,18 +49,18 @@ public final class HostMembers {
         }
         return member.isTypeDeclaration()
                 || symbols.stream()
-                                .allMatch(it ->
-                                        it.isStatic()
-                                                && !role.hasMember(it)
-                                                && !isInitializedByBlock(it))
+                                .allMatch(symbol ->
+                                        symbol.isStatic()
+                                                && !role.hasMember(symbol)
+                                                && !isInitializedByBlock(symbol))
                         && !Symbols.in(member).contains(role.state().symbol());
     }
 
     private static boolean isInitializedByBlock(Symbol member) {
         return member.kind().isField()
                 && member.references().stream()
-                        .anyMatch(it ->
-                                SyntaxPatterns.findAncestor(it, InitializerDeclaration.class)
+                        .anyMatch(reference ->
+                                SyntaxPatterns.findAncestor(reference, InitializerDeclaration.class)
                                         .isPresent());
     }
 }

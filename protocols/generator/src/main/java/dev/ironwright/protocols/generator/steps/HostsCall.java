@@ -39,7 +39,7 @@ public record HostsCall(List<MethodCallExpr> path) {
                     var path = Stream.concat(callers.stream(), Stream.of(call)).toList();
                     return Symbols.isApi(call, "Setup.hosts")
                             ? Stream.of(new HostsCall(path))
-                            : callee(model, call).stream().flatMap(it -> find(model, it, path));
+                            : callee(model, call).stream().flatMap(calledMethod -> find(model, calledMethod, path));
                 });
     }
 
@@ -68,9 +68,9 @@ public record HostsCall(List<MethodCallExpr> path) {
         return path.getLast().getArgument(1) instanceof MethodCallExpr count
                         && count.getScope()
                                 .map(this::value)
-                                .filter(it ->
+                                .filter(receiver ->
                                         SyntaxPatterns.isVariable(
-                                                it, Symbols.of(caller(0).getParameter(0))))
+                                                receiver, Symbols.of(caller(0).getParameter(0))))
                                 .isPresent()
                 ? Optional.of(count.getNameAsString())
                 : Optional.empty();

@@ -81,7 +81,7 @@ record MethodScope(
     /// Returns the component of the owner that an unqualified name refers to, if any.
     Optional<String> component(NameExpr name) {
         return Symbols.of(name)
-                .filter(it -> it.isMemberOf(declaringType.symbol()) && !it.isStatic())
+                .filter(member -> member.isMemberOf(declaringType.symbol()) && !member.isStatic())
                 .map(Symbol::name);
     }
 

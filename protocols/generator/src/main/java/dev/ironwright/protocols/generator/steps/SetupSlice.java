@@ -64,7 +64,7 @@ final class SetupSlice {
             var method = call.caller(i);
             for (var parameter : method.getParameters()) {
                 call.argumentFor(parameter)
-                        .ifPresent(it -> candidates.add(new Binding(parameter, it)));
+                        .ifPresent(argument -> candidates.add(new Binding(parameter, argument)));
             }
             var site = call.path().get(i);
             var enclosingNodes =
@@ -83,7 +83,7 @@ final class SetupSlice {
         if (node.getParentNode().orElseThrow() instanceof NodeWithStatements<?> block) {
             var statements = block.getStatements().stream().map(Copied::new).toList();
             var earlierStatements =
-                    statements.stream().takeWhile(it -> !Nodes.same(it.code(), node)).toList();
+                    statements.stream().takeWhile(statement -> !Nodes.same(statement.code(), node)).toList();
             candidates.addAll(earlierStatements);
             laterStatements.addAll(
                     0, statements.stream().skip(earlierStatements.size() + 1L).toList());
@@ -147,7 +147,7 @@ final class SetupSlice {
         return item.code() instanceof ExpressionStmt statement
                         && statement.getExpression() instanceof VariableDeclarationExpr declaration
                 ? declaration.getVariables().stream()
-                        .flatMap(it -> Symbols.of(it).stream())
+                        .flatMap(variable -> Symbols.of(variable).stream())
                         .toList()
                 : List.of();
     }
@@ -161,13 +161,13 @@ final class SetupSlice {
                         .filter(node ->
                                 node instanceof NameExpr
                                         ? Symbols.of(node)
-                                                .filter(it ->
-                                                        variables.contains(it)
-                                                                && !it.holdsImmutableValue())
+                                                .filter(variable ->
+                                                        variables.contains(variable)
+                                                                && !variable.holdsImmutableValue())
                                                 .isPresent()
                                         : variables.stream()
-                                                .anyMatch(it ->
-                                                        SyntaxPatterns.isAssignment(node, it)));
+                                                .anyMatch(variable ->
+                                                        SyntaxPatterns.isAssignment(node, variable)));
         var isPortable =
                 !usesSearchBounds.test(code)
                         && (item instanceof Copied || !CheckerOnly.isUsedIn(code));
@@ -194,7 +194,7 @@ final class SetupSlice {
     static boolean isDropped(Node node) {
         return (node instanceof ExpressionStmt || node instanceof ReturnStmt)
                 && Symbols.in(node).stream()
-                        .anyMatch(it -> CheckerOnly.cause(it).isPresent() || isSetupVariable(it));
+                        .anyMatch(symbol -> CheckerOnly.cause(symbol).isPresent() || isSetupVariable(symbol));
     }
 
     private static boolean isSetupVariable(Symbol symbol) {

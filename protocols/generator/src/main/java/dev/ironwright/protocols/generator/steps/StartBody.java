@@ -61,15 +61,15 @@ final class StartBody implements Edits.Rule {
         for (int i = 1; i < call.path().size(); i++) {
             call.caller(i)
                     .getParameters()
-                    .forEach(it ->
-                            call.argumentFor(it).ifPresent(argument -> addAlias(it, argument)));
+                    .forEach(parameter ->
+                            call.argumentFor(parameter).ifPresent(argument -> addAlias(parameter, argument)));
         }
         inlinedCall.stream()
-                .flatMap(it -> it.bindings().stream())
-                .filter(it ->
-                        it.code() instanceof NameExpr name
-                                && name.getName().equals(it.parameter().getName()))
-                .forEach(it -> addAlias(it.parameter(), it.code()));
+                .flatMap(inlined -> inlined.bindings().stream())
+                .filter(binding ->
+                        binding.code() instanceof NameExpr name
+                                && name.getName().equals(binding.parameter().getName()))
+                .forEach(binding -> addAlias(binding.parameter(), binding.code()));
         this.slice =
                 new SetupSlice(
                         call,
@@ -91,10 +91,10 @@ final class StartBody implements Edits.Rule {
     private void addAlias(Parameter parameter, Expression argument) {
         var variable =
                 Symbols.of(argument)
-                        .filter(it -> it.isLocalVariable() && !SyntaxPatterns.isReassigned(it));
+                        .filter(symbol -> symbol.isLocalVariable() && !SyntaxPatterns.isReassigned(symbol));
         Symbols.of(parameter)
-                .filter(it -> variable.isPresent() && !SyntaxPatterns.isReassigned(it))
-                .ifPresent(it -> aliases.put(it, original(variable.orElseThrow())));
+                .filter(alias -> variable.isPresent() && !SyntaxPatterns.isReassigned(alias))
+                .ifPresent(alias -> aliases.put(alias, original(variable.orElseThrow())));
     }
 
     private Symbol original(Symbol variable) {
@@ -111,7 +111,7 @@ final class StartBody implements Edits.Rule {
                         possibleItems.stream().map(Item::code),
                         Stream.of(function.code()),
                         inlinedCall.stream().<Node>map(InitialStateInliner.InlinedCall::method))
-                .flatMap(each -> each);
+                .flatMap(nodes -> nodes);
     }
 
     /// Returns whether the generated statements read the bounds.
@@ -145,31 +145,31 @@ final class StartBody implements Edits.Rule {
                                 names.choiceExpression()));
         function.parameter()
                 .flatMap(Symbols::of)
-                .ifPresent(it -> variableNames.put(it, names.at()));
+                .ifPresent(parameter -> variableNames.put(parameter, names.at()));
         Symbols.of(model.setup().getParameter(0))
-                .ifPresent(it -> variableNames.put(it, names.bounds()));
-        var inlinedBindings = inlinedCall.stream().flatMap(it -> it.bindings().stream());
+                .ifPresent(parameter -> variableNames.put(parameter, names.bounds()));
+        var inlinedBindings = inlinedCall.stream().flatMap(inlined -> inlined.bindings().stream());
         Stream.<Item>concat(possibleItems.stream(), inlinedBindings)
                 .flatMap(item -> SetupSlice.declaredSymbols(item).stream())
                 .filter(variable -> !aliases.containsKey(variable))
-                .forEach(it ->
+                .forEach(variable ->
                         usedNames.add(
                                 variableNames.computeIfAbsent(
-                                        it, _ -> Names.pick(usedNames, it.name()))));
+                                        variable, _ -> Names.pick(usedNames, variable.name()))));
         // The remaining variables are in nested scopes, so they may share names with each other.
         var innerVariables =
                 code().flatMap(code -> Symbols.in(code).stream())
-                        .filter(it ->
-                                it.isLocalVariable()
-                                        && !variableNames.containsKey(it)
-                                        && !aliases.containsKey(it))
+                        .filter(symbol ->
+                                symbol.isLocalVariable()
+                                        && !variableNames.containsKey(symbol)
+                                        && !aliases.containsKey(symbol))
                         .toList();
         var clashingVariables =
-                innerVariables.stream().filter(it -> usedNames.contains(it.name())).toList();
-        innerVariables.forEach(it -> usedNames.add(it.name()));
-        clashingVariables.forEach(it ->
+                innerVariables.stream().filter(variable -> usedNames.contains(variable.name())).toList();
+        innerVariables.forEach(variable -> usedNames.add(variable.name()));
+        clashingVariables.forEach(variable ->
                 usedNames.add(
-                        variableNames.computeIfAbsent(it, _ -> Names.pick(usedNames, it.name()))));
+                        variableNames.computeIfAbsent(variable, _ -> Names.pick(usedNames, variable.name()))));
     }
 
     private String functionBody(
@@ -184,7 +184,7 @@ final class StartBody implements Edits.Rule {
                                     ? returnConverter
                                     : returnConverter.stateReturnConverter());
             return MethodBodies.prepend(
-                    call.bindings().stream().flatMap(it -> statements(it).stream()).toList(), body);
+                    call.bindings().stream().flatMap(binding -> statements(binding).stream()).toList(), body);
         }
         if (function.value().isPresent()) {
             return Indent.braced(
@@ -230,9 +230,9 @@ final class StartBody implements Edits.Rule {
                                                     leadsTo(entry, guard.branch(), choice)));
             var isDefault =
                     choice.getEntries().stream()
-                            .anyMatch(it ->
-                                    it.getLabels().isEmpty()
-                                            && leadsTo(it, guard.branch(), choice));
+                            .anyMatch(entry ->
+                                    entry.getLabels().isEmpty()
+                                            && leadsTo(entry, guard.branch(), choice));
             return "switch (%s) %s"
                     .formatted(
                             condition,
@@ -250,10 +250,10 @@ final class StartBody implements Edits.Rule {
     /// Returns whether the entry is the branch, or has no statements and falls through to it.
     private static boolean leadsTo(SwitchEntry entry, Node branch, SwitchNode choice) {
         return choice.getEntries().stream()
-                .dropWhile(it -> !Nodes.same(it, entry))
-                .filter(it -> it.getStatements().isNonEmpty())
+                .dropWhile(earlierEntry -> !Nodes.same(earlierEntry, entry))
+                .filter(laterEntry -> laterEntry.getStatements().isNonEmpty())
                 .findFirst()
-                .filter(it -> Nodes.same(it, branch))
+                .filter(targetEntry -> Nodes.same(targetEntry, branch))
                 .isPresent();
     }
 
@@ -261,7 +261,7 @@ final class StartBody implements Edits.Rule {
     public Optional<String> replace(Node node) {
         if (SetupSlice.isDropped(node)
                 && !function.code().isAncestorOf(node)
-                && possibleItems.stream().anyMatch(it -> it.code().isAncestorOf(node))) {
+                && possibleItems.stream().anyMatch(item -> item.code().isAncestorOf(node))) {
             return Optional.of(node.getParentNode().orElseThrow() instanceof BlockStmt ? "" : "{}");
         }
         if (isSearchBounds(node)) {
@@ -277,7 +277,7 @@ final class StartBody implements Edits.Rule {
         var variable =
                 selectsParameters(node)
                         ? SyntaxPatterns.qualifier(node).flatMap(Symbols::of)
-                        : Symbols.of(node).filter(it -> node instanceof SimpleName && it.isLocal());
+                        : Symbols.of(node).filter(symbol -> node instanceof SimpleName && symbol.isLocal());
         variable.map(this::original).ifPresent(emittedSymbols::add);
         return variable.map(this::original).map(variableNames::get);
     }

@@ -70,7 +70,7 @@ final class SyntaxPatterns {
                         parent instanceof TypeExpr
                                 ? selectedMember(parent)
                                 : qualifier(parent)
-                                        .filter(it -> Nodes.same(it, node))
+                                        .filter(scope -> Nodes.same(scope, node))
                                         .flatMap(_ -> Symbols.of(parent)));
     }
 

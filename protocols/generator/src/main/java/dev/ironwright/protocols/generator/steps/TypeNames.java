@@ -127,7 +127,7 @@ public final class TypeNames implements Edits.Rule {
         if (role.hasFields()) {
             hostsUsingStateRecord.add(role.host());
         }
-        return destination.role().filter(it -> it.host().equals(role.host())).isPresent()
+        return destination.role().filter(hostRole -> hostRole.host().equals(role.host())).isPresent()
                 ? role.stateType()
                 : role.stateTypeOutside();
     }
@@ -163,13 +163,13 @@ public final class TypeNames implements Edits.Rule {
                 .filter(parent ->
                         parent instanceof TypeDeclaration
                                 && parent.getChildNodes().stream()
-                                        .filter(it ->
-                                                it instanceof ClassOrInterfaceType
-                                                        && Symbols.of(it)
+                                        .filter(child ->
+                                                child instanceof ClassOrInterfaceType
+                                                        && Symbols.of(child)
                                                                 .filter(Symbol::isMessage)
                                                                 .isPresent())
                                         .limit(1)
-                                        .anyMatch(it -> Nodes.same(it, type)))
+                                        .anyMatch(firstSupertype -> Nodes.same(firstSupertype, type)))
                 .flatMap(Symbols::of)
                 .map(placement.addedSupertypes()::get);
     }
@@ -191,7 +191,7 @@ public final class TypeNames implements Edits.Rule {
     /// Returns whether the member is dropped from the copy of its type.
     private boolean isOmitted(BodyDeclaration<?> member) {
         var type = member.getParentNode().flatMap(Symbols::of);
-        return type.filter(it -> !model.isHome(it)).isPresent()
+        return type.filter(owner -> !model.isHome(owner)).isPresent()
                 && !Symbols.is(member, destination.nestedCopy())
                 && (CheckerOnly.isOmitted(member)
                         || Symbols.of(member).flatMap(model::type).isPresent());
@@ -202,7 +202,7 @@ public final class TypeNames implements Edits.Rule {
         return self.getParentNode()
                 .filter(parent ->
                         SyntaxPatterns.qualifier(parent)
-                                .filter(it -> Nodes.same(it, self))
+                                .filter(receiver -> Nodes.same(receiver, self))
                                 .isPresent())
                 .flatMap(Symbols::of)
                 .flatMap(Symbol::owner)
@@ -229,7 +229,7 @@ public final class TypeNames implements Edits.Rule {
         }
         return Symbols.of(name)
                 .map(symbol ->
-                        symbol.declaration().filter(it -> Nodes.same(it, node)).isPresent()
+                        symbol.declaration().filter(declaration -> Nodes.same(declaration, node)).isPresent()
                                 ? declaredName(symbol)
                                 : referenceText(symbol, node));
     }
@@ -371,7 +371,7 @@ public final class TypeNames implements Edits.Rule {
         type.withOwners().forEach(table::use);
         return SupportTypes.replacing(type)
                 .map(this::runtime)
-                .or(() -> model.type(type).map(it -> movedTypeName(it, location)))
+                .or(() -> model.type(type).map(movedType -> movedTypeName(movedType, location)))
                 .orElseGet(() -> importedTypeName(type, location));
     }
 
@@ -390,7 +390,7 @@ public final class TypeNames implements Edits.Rule {
                         && table.tryImportType(type)) {
             return type.name();
         }
-        return owner.map(it -> typeName(it, location, Optional.of(type)) + "." + type.name())
+        return owner.map(enclosingType -> typeName(enclosingType, location, Optional.of(type)) + "." + type.name())
                 .orElse(type.qualifiedName());
     }
 

@@ -112,9 +112,9 @@ record VerbatimActionGenerator(
         if (hasInputParameter()) {
             var type =
                     stepMethod
-                            .map(it ->
+                            .map(method ->
                                     Edits.apply(
-                                            action.text(), it.getParameter(1).getType(), typeNames))
+                                            action.text(), method.getParameter(1).getType(), typeNames))
                             .orElseGet(this::inheritedInputType);
             parameters.add(type + " " + unusedName("in"));
         }
@@ -183,7 +183,7 @@ record VerbatimActionGenerator(
                                     instanceof MethodDeclaration method
                             && OVERRIDDEN_METHOD_NAMES.stream()
                                     .flatMap(name -> action.apiMethod(name).stream())
-                                    .anyMatch(it -> Nodes.same(it, method)) ->
+                                    .anyMatch(apiMethod -> Nodes.same(apiMethod, method)) ->
                     Optional.of("");
             case ClassOrInterfaceType type when becomesRule(type) ->
                     Optional.of(

@@ -76,10 +76,10 @@ public final class Tokens {
             var token = lexer.getNextToken();
             // Each token links backward to the comments and whitespace before it.
             var precedingTokens = new ArrayList<com.github.javaparser.Token>();
-            for (var each = token.specialToken; each != null; each = each.specialToken) {
-                precedingTokens.add(each);
+            for (var specialToken = token.specialToken; specialToken != null; specialToken = specialToken.specialToken) {
+                precedingTokens.add(specialToken);
             }
-            precedingTokens.reversed().forEach(each -> append(each, tokens));
+            precedingTokens.reversed().forEach(precedingToken -> append(precedingToken, tokens));
             if (token.kind == GeneratedJavaParserConstants.EOF) {
                 return Collections.unmodifiableList(tokens);
             }
@@ -96,7 +96,7 @@ public final class Tokens {
 
     /// Returns the tokens other than comments and whitespace.
     public static List<Token> significant(String code) {
-        return all(code).stream().filter(it -> !it.category().isWhitespaceOrComment()).toList();
+        return all(code).stream().filter(token -> !token.category().isWhitespaceOrComment()).toList();
     }
 
     /// Returns the identifiers and keywords that do not follow a dot.
