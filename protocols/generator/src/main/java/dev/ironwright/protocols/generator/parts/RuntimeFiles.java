@@ -51,7 +51,9 @@ final class RuntimeFiles {
 
     RuntimeFiles(ProjectLayout layout, TypeNames types) {
         var names = new LinkedHashSet<>(SupportTypes.STANDARD);
-        types.table().usedSymbols().forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
+        types.table()
+                .usedSymbols()
+                .forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
         var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
         for (var name : names) {
             var text = readSource(name);
@@ -86,7 +88,8 @@ final class RuntimeFiles {
     }
 
     private static String enumText(Class<?> type) {
-        var constants = Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name());
+        var constants =
+                Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name());
         return "/// The constants of the modelling API's enum.\npublic enum %s {\n    %s\n}\n"
                 .formatted(type.getSimpleName(), constants.collect(Collectors.joining(",\n    ")));
     }

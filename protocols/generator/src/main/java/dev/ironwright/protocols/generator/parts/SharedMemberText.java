@@ -51,7 +51,8 @@ final class SharedMemberText {
                 declaringType.type().isInterface()
                         && member instanceof FieldDeclaration field
                         && field.getModifiers().stream()
-                                .noneMatch(modifier -> modifier.getKeyword() == Modifier.Keyword.FINAL);
+                                .noneMatch(modifier ->
+                                        modifier.getKeyword() == Modifier.Keyword.FINAL);
         lines.add(
                 (isConstant ? "static final " : "static ")
                         + Indent.stripContinuationLines(

@@ -111,7 +111,8 @@ final class SharedMembers {
                 var symbols = Symbols.reachableFrom(member);
                 model.homes().stream()
                         .filter(type ->
-                                symbols.stream().anyMatch(symbol -> symbol.isMemberOf(type.symbol())))
+                                symbols.stream()
+                                        .anyMatch(symbol -> symbol.isMemberOf(type.symbol())))
                         .forEach(type -> addInitializers(type, initializedTypes, members));
                 members.add(text);
             }

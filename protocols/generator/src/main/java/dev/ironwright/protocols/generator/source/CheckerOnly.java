@@ -52,7 +52,8 @@ public final class CheckerOnly {
         return member instanceof ConstructorDeclaration
                 ? isUsedIn(member)
                 : Symbols.declaredBy(member).stream()
-                        .anyMatch(symbol -> cause(symbol).isPresent() || isUnreferencedAction(symbol));
+                        .anyMatch(symbol ->
+                                cause(symbol).isPresent() || isUnreferencedAction(symbol));
     }
 
     /// Returns whether the node is part of a method, field or type that only the checker uses.
@@ -69,7 +70,8 @@ public final class CheckerOnly {
                 && symbol.members().noneMatch(Symbol::isMessage)
                 && Stream.concat(
                                 Stream.of(symbol),
-                                symbol.members().filter(member -> member.isType() || member.isStatic()))
+                                symbol.members()
+                                        .filter(member -> member.isType() || member.isStatic()))
                         .flatMap(member -> member.references().stream())
                         .filter(reference ->
                                 Nodes.ancestors(reference, AnnotationExpr.class)
@@ -87,13 +89,18 @@ public final class CheckerOnly {
         int previousCount;
         do {
             previousCount = dependencies.size();
-            dependencies.entrySet().removeIf(entry -> markIfCaused(entry.getKey(), entry.getValue()));
+            dependencies
+                    .entrySet()
+                    .removeIf(entry -> markIfCaused(entry.getKey(), entry.getValue()));
         } while (dependencies.size() < previousCount);
     }
 
     private static boolean markIfCaused(Symbol symbol, Set<Symbol> dependencies) {
         symbol.unavailableDependency =
-                dependencies.stream().flatMap(dependency -> cause(dependency).stream()).findFirst().orElse(null);
+                dependencies.stream()
+                        .flatMap(dependency -> cause(dependency).stream())
+                        .findFirst()
+                        .orElse(null);
         return symbol.unavailableDependency != null;
     }
 

@@ -48,7 +48,8 @@ public final class Edits {
                             .filter(ownComment ->
                                     replacement.get().isEmpty()
                                             && node instanceof BodyDeclaration
-                                            && sourceText.begin(ownComment) < sourceText.begin(node));
+                                            && sourceText.begin(ownComment)
+                                                    < sourceText.begin(node));
             var begin = comment.map(sourceText::begin).orElse(sourceText.begin(node));
             replacements.put(new Span(begin, sourceText.end(node)), replacement.get());
         } else {

@@ -27,7 +27,10 @@ public final class Escapes {
                 ? text
                 : Tokens.all(text).stream()
                         .map(Tokens.Token::text)
-                        .map(tokenText -> tokenText.startsWith(TEXT_BLOCK_DELIMITER) ? concatenation(tokenText) : tokenText)
+                        .map(tokenText ->
+                                tokenText.startsWith(TEXT_BLOCK_DELIMITER)
+                                        ? concatenation(tokenText)
+                                        : tokenText)
                         .collect(Collectors.joining());
     }
 

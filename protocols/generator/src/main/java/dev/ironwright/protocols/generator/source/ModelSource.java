@@ -255,8 +255,12 @@ public record ModelSource(
         var prefix = owner.getCanonicalName();
         return imports.stream()
                 .anyMatch(importDeclaration ->
-                        importDeclaration.getNameAsString()
-                                .equals(importDeclaration.isAsterisk() ? prefix : prefix + "." + name));
+                        importDeclaration
+                                .getNameAsString()
+                                .equals(
+                                        importDeclaration.isAsterisk()
+                                                ? prefix
+                                                : prefix + "." + name));
     }
 
     private static Stream<Class<?>> allNestedClasses(Class<?> type) {

@@ -155,9 +155,11 @@ final class SymbolResolver {
         FileScanner(CompilationUnitTree unit, CompilationUnit syntaxTree, Text text) {
             this.unit = unit;
             syntaxTree.walk(
-                    MethodReferenceExpr.class, reference -> referencesByEnd.put(text.end(reference), reference));
+                    MethodReferenceExpr.class,
+                    reference -> referencesByEnd.put(text.end(reference), reference));
             syntaxTree.walk(
-                    ObjectCreationExpr.class, creation -> referencesByEnd.put(text.end(creation), creation));
+                    ObjectCreationExpr.class,
+                    creation -> referencesByEnd.put(text.end(creation), creation));
             syntaxTree.findAll(SimpleName.class).stream()
                     .filter(name -> name.getRange().isPresent())
                     .forEach(name -> index(name, text));

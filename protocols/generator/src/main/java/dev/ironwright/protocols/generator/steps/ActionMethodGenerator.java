@@ -146,7 +146,9 @@ final class ActionMethodGenerator {
 
     private static boolean isUnnamed(Parameter input) {
         return input.getNameAsString().matches("_+")
-                && Symbols.of(input).filter(parameter -> !parameter.references().isEmpty()).isEmpty();
+                && Symbols.of(input)
+                        .filter(parameter -> !parameter.references().isEmpty())
+                        .isEmpty();
     }
 
     private String pickInboxName() {

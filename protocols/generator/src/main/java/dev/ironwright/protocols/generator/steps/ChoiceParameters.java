@@ -52,7 +52,8 @@ record ChoiceParameters(HelperMethodRegistry helperMethods) {
                 .filter(use ->
                         syntaxNode.isAncestorOf(use)
                                 || symbols.stream()
-                                        .anyMatch(member -> !member.isType() && member.encloses(use)))
+                                        .anyMatch(
+                                                member -> !member.isType() && member.encloses(use)))
                 .anyMatch(use -> !handlesExistingChoice(use));
     }
 

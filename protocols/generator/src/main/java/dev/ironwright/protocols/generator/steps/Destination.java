@@ -60,9 +60,11 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
                         .flatMap(Symbol::members);
         return Stream.concat(hostMembers(), membersOfEnclosingTypes)
                         .filter(member -> isInSameNamespace(member, symbol))
-                        .anyMatch(member -> !member.equals(symbol) && member.generatedName().equals(name))
+                        .anyMatch(member ->
+                                !member.equals(symbol) && member.generatedName().equals(name))
                 || symbol.isType()
-                        && role.filter(hostRole -> hostRole.hasFields() && hostRole.stateType().equals(name))
+                        && role.filter(hostRole ->
+                                        hostRole.hasFields() && hostRole.stateType().equals(name))
                                 .isPresent();
     }
 
@@ -77,7 +79,8 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
                 role.stream()
                         .flatMap(hostRole -> HostMembers.of(hostRole).stream())
                         .flatMap(member -> Symbols.declaredBy(member).stream());
-        var constants = actions().flatMap(Symbol::members).filter(member -> member.kind().isField());
+        var constants =
+                actions().flatMap(Symbol::members).filter(member -> member.kind().isField());
         return Stream.of(stateMembers, actions(), constants).flatMap(symbols -> symbols);
     }
 
@@ -134,6 +137,7 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
         return member.isType() && !member.equals(fileType)
                 || fileType.isAction() && role.isEmpty()
                 || member.references().stream()
-                        .anyMatch(reference -> !fileType.encloses(reference) || CheckerOnly.contains(reference));
+                        .anyMatch(reference ->
+                                !fileType.encloses(reference) || CheckerOnly.contains(reference));
     }
 }

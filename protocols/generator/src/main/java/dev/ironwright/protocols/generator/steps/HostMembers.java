@@ -33,7 +33,9 @@ public final class HostMembers {
 
     static boolean has(Role role, Symbol member) {
         return member.isMemberOf(role.state().symbol())
-                && of(role).stream().anyMatch(copiedMember -> Symbols.declaredBy(copiedMember).contains(member));
+                && of(role).stream()
+                        .anyMatch(
+                                copiedMember -> Symbols.declaredBy(copiedMember).contains(member));
     }
 
     /// @deprecated Use [Symbols#declaredBy].

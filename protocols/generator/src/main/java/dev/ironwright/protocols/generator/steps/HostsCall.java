@@ -39,7 +39,8 @@ public record HostsCall(List<MethodCallExpr> path) {
                     var path = Stream.concat(callers.stream(), Stream.of(call)).toList();
                     return Symbols.isApi(call, "Setup.hosts")
                             ? Stream.of(new HostsCall(path))
-                            : callee(model, call).stream().flatMap(calledMethod -> find(model, calledMethod, path));
+                            : callee(model, call).stream()
+                                    .flatMap(calledMethod -> find(model, calledMethod, path));
                 });
     }
 

@@ -54,10 +54,12 @@ final class SetupSlice {
 
     private final List<Item> candidates = new ArrayList<>();
     private final Predicate<Node> usesSearchBounds;
+    private final Node startFunction;
 
     /// @param isConditional whether to include the conditions under which the call is made
     SetupSlice(HostsCall call, boolean isConditional, Predicate<Node> usesSearchBounds) {
         this.usesSearchBounds = usesSearchBounds;
+        this.startFunction = call.startFunction();
         // The initial state is computed after `setup` returns, so later statements count too.
         var laterStatements = new ArrayList<Item>();
         for (int i = 0; i < call.path().size(); i++) {
@@ -83,7 +85,9 @@ final class SetupSlice {
         if (node.getParentNode().orElseThrow() instanceof NodeWithStatements<?> block) {
             var statements = block.getStatements().stream().map(Copied::new).toList();
             var earlierStatements =
-                    statements.stream().takeWhile(statement -> !Nodes.same(statement.code(), node)).toList();
+                    statements.stream()
+                            .takeWhile(statement -> !Nodes.same(statement.code(), node))
+                            .toList();
             candidates.addAll(earlierStatements);
             laterStatements.addAll(
                     0, statements.stream().skip(earlierStatements.size() + 1L).toList());
@@ -116,6 +120,7 @@ final class SetupSlice {
                             .flatMap(node -> Symbols.of(node).stream())
                             .filter(Symbol::isLocal)
                             .forEach(variables::add);
+                    variables.addAll(declaredSymbols(item));
                 }
             }
         } while (selectedItems.size() > previousCount);
@@ -156,6 +161,9 @@ final class SetupSlice {
     /// mutable. Code that only the checker can run counts only if it evidently has side effects.
     private boolean mayModify(Item item, Set<Symbol> variables) {
         var code = item.code();
+        if (Nodes.same(code, startFunction) || code.isAncestorOf(startFunction)) {
+            return false;
+        }
         var uses =
                 keptNodes(code)
                         .filter(node ->
@@ -167,11 +175,13 @@ final class SetupSlice {
                                                 .isPresent()
                                         : variables.stream()
                                                 .anyMatch(variable ->
-                                                        SyntaxPatterns.isAssignment(node, variable)));
+                                                        SyntaxPatterns.isAssignment(
+                                                                node, variable)));
         var isPortable =
                 !usesSearchBounds.test(code)
                         && (item instanceof Copied || !CheckerOnly.isUsedIn(code));
-        return uses.anyMatch(use -> isPortable || isInExpressionStatement(use));
+        return uses.anyMatch(
+                use -> isPortable || item instanceof Copied && isInExpressionStatement(use));
     }
 
     private static boolean isInExpressionStatement(Node node) {
@@ -194,7 +204,8 @@ final class SetupSlice {
     static boolean isDropped(Node node) {
         return (node instanceof ExpressionStmt || node instanceof ReturnStmt)
                 && Symbols.in(node).stream()
-                        .anyMatch(symbol -> CheckerOnly.cause(symbol).isPresent() || isSetupVariable(symbol));
+                        .anyMatch(symbol ->
+                                CheckerOnly.cause(symbol).isPresent() || isSetupVariable(symbol));
     }
 
     private static boolean isSetupVariable(Symbol symbol) {

@@ -62,7 +62,8 @@ final class StartBody implements Edits.Rule {
             call.caller(i)
                     .getParameters()
                     .forEach(parameter ->
-                            call.argumentFor(parameter).ifPresent(argument -> addAlias(parameter, argument)));
+                            call.argumentFor(parameter)
+                                    .ifPresent(argument -> addAlias(parameter, argument)));
         }
         inlinedCall.stream()
                 .flatMap(inlined -> inlined.bindings().stream())
@@ -91,7 +92,8 @@ final class StartBody implements Edits.Rule {
     private void addAlias(Parameter parameter, Expression argument) {
         var variable =
                 Symbols.of(argument)
-                        .filter(symbol -> symbol.isLocalVariable() && !SyntaxPatterns.isReassigned(symbol));
+                        .filter(symbol ->
+                                symbol.isLocalVariable() && !SyntaxPatterns.isReassigned(symbol));
         Symbols.of(parameter)
                 .filter(alias -> variable.isPresent() && !SyntaxPatterns.isReassigned(alias))
                 .ifPresent(alias -> aliases.put(alias, original(variable.orElseThrow())));
@@ -165,11 +167,14 @@ final class StartBody implements Edits.Rule {
                                         && !aliases.containsKey(symbol))
                         .toList();
         var clashingVariables =
-                innerVariables.stream().filter(variable -> usedNames.contains(variable.name())).toList();
+                innerVariables.stream()
+                        .filter(variable -> usedNames.contains(variable.name()))
+                        .toList();
         innerVariables.forEach(variable -> usedNames.add(variable.name()));
         clashingVariables.forEach(variable ->
                 usedNames.add(
-                        variableNames.computeIfAbsent(variable, _ -> Names.pick(usedNames, variable.name()))));
+                        variableNames.computeIfAbsent(
+                                variable, _ -> Names.pick(usedNames, variable.name()))));
     }
 
     private String functionBody(
@@ -184,7 +189,10 @@ final class StartBody implements Edits.Rule {
                                     ? returnConverter
                                     : returnConverter.stateReturnConverter());
             return MethodBodies.prepend(
-                    call.bindings().stream().flatMap(binding -> statements(binding).stream()).toList(), body);
+                    call.bindings().stream()
+                            .flatMap(binding -> statements(binding).stream())
+                            .toList(),
+                    body);
         }
         if (function.value().isPresent()) {
             return Indent.braced(
@@ -277,7 +285,8 @@ final class StartBody implements Edits.Rule {
         var variable =
                 selectsParameters(node)
                         ? SyntaxPatterns.qualifier(node).flatMap(Symbols::of)
-                        : Symbols.of(node).filter(symbol -> node instanceof SimpleName && symbol.isLocal());
+                        : Symbols.of(node)
+                                .filter(symbol -> node instanceof SimpleName && symbol.isLocal());
         variable.map(this::original).ifPresent(emittedSymbols::add);
         return variable.map(this::original).map(variableNames::get);
     }

@@ -127,7 +127,10 @@ public final class TypeNames implements Edits.Rule {
         if (role.hasFields()) {
             hostsUsingStateRecord.add(role.host());
         }
-        return destination.role().filter(hostRole -> hostRole.host().equals(role.host())).isPresent()
+        return destination
+                        .role()
+                        .filter(hostRole -> hostRole.host().equals(role.host()))
+                        .isPresent()
                 ? role.stateType()
                 : role.stateTypeOutside();
     }
@@ -169,7 +172,8 @@ public final class TypeNames implements Edits.Rule {
                                                                 .filter(Symbol::isMessage)
                                                                 .isPresent())
                                         .limit(1)
-                                        .anyMatch(firstSupertype -> Nodes.same(firstSupertype, type)))
+                                        .anyMatch(
+                                                firstSupertype -> Nodes.same(firstSupertype, type)))
                 .flatMap(Symbols::of)
                 .map(placement.addedSupertypes()::get);
     }
@@ -229,7 +233,9 @@ public final class TypeNames implements Edits.Rule {
         }
         return Symbols.of(name)
                 .map(symbol ->
-                        symbol.declaration().filter(declaration -> Nodes.same(declaration, node)).isPresent()
+                        symbol.declaration()
+                                        .filter(declaration -> Nodes.same(declaration, node))
+                                        .isPresent()
                                 ? declaredName(symbol)
                                 : referenceText(symbol, node));
     }
@@ -390,7 +396,8 @@ public final class TypeNames implements Edits.Rule {
                         && table.tryImportType(type)) {
             return type.name();
         }
-        return owner.map(enclosingType -> typeName(enclosingType, location, Optional.of(type)) + "." + type.name())
+        return owner.map(enclosingType ->
+                        typeName(enclosingType, location, Optional.of(type)) + "." + type.name())
                 .orElse(type.qualifiedName());
     }
 

@@ -114,7 +114,9 @@ record VerbatimActionGenerator(
                     stepMethod
                             .map(method ->
                                     Edits.apply(
-                                            action.text(), method.getParameter(1).getType(), typeNames))
+                                            action.text(),
+                                            method.getParameter(1).getType(),
+                                            typeNames))
                             .orElseGet(this::inheritedInputType);
             parameters.add(type + " " + unusedName("in"));
         }

@@ -76,7 +76,9 @@ public final class Tokens {
             var token = lexer.getNextToken();
             // Each token links backward to the comments and whitespace before it.
             var precedingTokens = new ArrayList<com.github.javaparser.Token>();
-            for (var specialToken = token.specialToken; specialToken != null; specialToken = specialToken.specialToken) {
+            for (var specialToken = token.specialToken;
+                    specialToken != null;
+                    specialToken = specialToken.specialToken) {
                 precedingTokens.add(specialToken);
             }
             precedingTokens.reversed().forEach(precedingToken -> append(precedingToken, tokens));
@@ -96,7 +98,9 @@ public final class Tokens {
 
     /// Returns the tokens other than comments and whitespace.
     public static List<Token> significant(String code) {
-        return all(code).stream().filter(token -> !token.category().isWhitespaceOrComment()).toList();
+        return all(code).stream()
+                .filter(token -> !token.category().isWhitespaceOrComment())
+                .toList();
     }
 
     /// Returns the identifiers and keywords that do not follow a dot.
