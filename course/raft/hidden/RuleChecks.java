@@ -17,7 +17,7 @@ public interface RuleChecks {
     /// The log of a term's leader.
     ///
     /// @param inherited the length of the log when the leader was elected
-    record Reign(int term, int inherited, List<Integer> log) {
+    record LeaderLog(int term, int inherited, List<Integer> log) {
 
         int leaderIndex() {
             return (term - 1) % 2;
@@ -73,9 +73,9 @@ public interface RuleChecks {
         @Override
         public void check(Trial trial) {
             var history = randomHistory(trial);
-            var reign = trial.pick(history);
-            var append = new RaftLab.Append(reign.term(), reign.sentLog(trial));
-            var leader = trial.hosts(RaftLab.Server.class).get(reign.leaderIndex());
+            var leaderLog = trial.pick(history);
+            var append = new RaftLab.Append(leaderLog.term(), leaderLog.sentLog(trial));
+            var leader = trial.hosts(RaftLab.Server.class).get(leaderLog.leaderIndex());
             var host = otherServer(trial, leader);
             var state = randomServer(trial, history, host, append.log());
             var step = trial.deliver(new Packet<>(leader, host, append), state);
@@ -120,8 +120,8 @@ public interface RuleChecks {
         @Override
         public void check(Trial trial) {
             var history = randomHistory(trial);
-            var reign = history.getLast();
-            var host = trial.hosts(RaftLab.Server.class).get(reign.leaderIndex());
+            var leaderLog = history.getLast();
+            var host = trial.hosts(RaftLab.Server.class).get(leaderLog.leaderIndex());
             boolean leads = !trial.oneIn(6);
             var inbox = new ArrayList<Packet<RaftLab.Same>>();
             for (var past : history) {
@@ -131,10 +131,11 @@ public interface RuleChecks {
                     inbox.add(new Packet<>(otherServer(trial, host), host, same));
                 }
             }
-            var log = reign.log();
-            int term = leads ? reign.term() : reign.term() + trial.between(1, 2);
-            int safeLength = leads ? safeLength(reign, inbox) : 0;
-            var committed = randomCommit(trial, host, log, Math.max(safeLength, reign.inherited()));
+            var log = leaderLog.log();
+            int term = leads ? leaderLog.term() : leaderLog.term() + trial.between(1, 2);
+            int safeLength = leads ? safeLength(leaderLog, inbox) : 0;
+            var committed =
+                    randomCommit(trial, host, log, Math.max(safeLength, leaderLog.inherited()));
             var state = new RaftLab.Server(term, leads, log, committed);
             var next = trial.step(host, state, trial.shuffled(inbox)).next();
             trial.require(
@@ -157,18 +158,19 @@ public interface RuleChecks {
 
         /// Returns how many entries no later leader can lack. As the paper notes, these include
         /// older entries that every server stores.
-        private static int safeLength(Reign reign, List<Packet<RaftLab.Same>> inbox) {
-            var current = inbox.stream().filter(it -> it.message().term() == reign.term()).toList();
+        private static int safeLength(LeaderLog leaderLog, List<Packet<RaftLab.Same>> inbox) {
+            var current =
+                    inbox.stream().filter(it -> it.message().term() == leaderLog.term()).toList();
             int longest = current.stream().mapToInt(it -> it.message().length()).max().orElse(0);
             boolean isEverywhere = current.stream().map(Packet::source).distinct().count() == 2;
-            return longest > reign.inherited() || isEverywhere ? longest : 0;
+            return longest > leaderLog.inherited() || isEverywhere ? longest : 0;
         }
     }
 
     /// Returns the leaders' logs in term order. Each leader inherits a log from any earlier one.
-    private static List<Reign> randomHistory(Trial trial) {
+    private static List<LeaderLog> randomHistory(Trial trial) {
         trial.useBounds(new RaftLab.Bounds(TERMS, ENTRIES, false));
-        var history = new ArrayList<Reign>();
+        var history = new ArrayList<LeaderLog>();
         int maxWrites = trial.between(1, 5);
         int term = trial.oneIn(8) ? trial.between(1, TERMS - 40) : 1;
         for (int count = trial.between(2, trial.oneIn(2) ? 5 : 12); count > 0; count--) {
@@ -176,7 +178,7 @@ public interface RuleChecks {
             if (!history.isEmpty()) log.addAll(trial.pick(history).sentLog(trial));
             int inherited = log.size();
             log.addAll(Collections.nCopies(trial.between(0, maxWrites), term));
-            history.add(new Reign(term, inherited, List.copyOf(log)));
+            history.add(new LeaderLog(term, inherited, List.copyOf(log)));
             term += trial.oneIn(3) ? trial.between(2, 3) : 1;
         }
         return history;
@@ -185,7 +187,7 @@ public interface RuleChecks {
     /// Returns a server in any term of the history. It has committed only entries that are also in
     /// the other log.
     private static RaftLab.Server randomServer(
-            Trial trial, List<Reign> history, HostId host, List<Integer> otherLog) {
+            Trial trial, List<LeaderLog> history, HostId host, List<Integer> otherLog) {
         int position = trial.between(0, history.size() - 1);
         var current = history.get(position);
         boolean leads = current.leaderIndex() == host.index() && trial.oneIn(2);

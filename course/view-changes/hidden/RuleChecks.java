@@ -15,7 +15,7 @@ public interface RuleChecks {
     /// The log of a view's leader.
     ///
     /// @param inherited the length of the log when the view began
-    record View(int number, int inherited, List<ViewLab.Order> log) {
+    record LeaderLog(int view, int inherited, List<ViewLab.Order> log) {
 
         /// Returns the log of one of this view's Log messages.
         List<ViewLab.Order> sentLog(Trial trial) {
@@ -54,8 +54,8 @@ public interface RuleChecks {
         @Override
         public void check(Trial trial) {
             var history = randomHistory(trial);
-            var view = trial.pick(history);
-            var log = new ViewLab.Log(view.number(), view.sentLog(trial));
+            var leaderLog = trial.pick(history);
+            var log = new ViewLab.Log(leaderLog.view(), leaderLog.sentLog(trial));
             var replicas = trial.hosts(ViewLab.Replica.class);
             var host = replicas.get((log.view() + trial.between(1, 2)) % 3);
             var state = randomReplica(trial, host, trial.pick(history));
@@ -104,7 +104,7 @@ public interface RuleChecks {
         @Override
         public void check(Trial trial) {
             var history = randomHistory(trial);
-            int newView = history.getLast().number() + trial.between(1, 3);
+            int newView = history.getLast().view() + trial.between(1, 3);
             var one = randomWant(trial, newView, trial.pick(history));
             var other = randomWant(trial, newView, trial.pick(history));
             boolean isFirstAhead =
@@ -125,15 +125,15 @@ public interface RuleChecks {
             return 10_000;
         }
 
-        private static ViewLab.Want randomWant(Trial trial, int newView, View followed) {
-            return new ViewLab.Want(newView, followed.number(), followed.sentLog(trial));
+        private static ViewLab.Want randomWant(Trial trial, int newView, LeaderLog followed) {
+            return new ViewLab.Want(newView, followed.view(), followed.sentLog(trial));
         }
     }
 
     /// Returns the leaders' logs in view order. Each leader inherits a log from any earlier one.
-    private static List<View> randomHistory(Trial trial) {
+    private static List<LeaderLog> randomHistory(Trial trial) {
         trial.useBounds(new ViewLab.Bounds(VIEWS, ORDERS));
-        var history = new ArrayList<View>();
+        var history = new ArrayList<LeaderLog>();
         int maxOrders = trial.pick(List.of(1, 2, 3, 7));
         int number = trial.oneIn(8) ? trial.between(0, VIEWS - 40) : 0;
         for (int count = trial.between(1, 8); count > 0; count--) {
@@ -143,20 +143,20 @@ public interface RuleChecks {
             for (int added = trial.between(0, maxOrders); added > 0; added--) {
                 log.add(trial.pick(List.of(ViewLab.Order.values())));
             }
-            history.add(new View(number, inherited, List.copyOf(log)));
+            history.add(new LeaderLog(number, inherited, List.copyOf(log)));
             number += trial.oneIn(3) ? trial.between(2, 3) : 1;
         }
         return history;
     }
 
     /// Returns a replica that has followed a view, and may have timed out several times since.
-    private static ViewLab.Replica randomReplica(Trial trial, HostId host, View followed) {
+    private static ViewLab.Replica randomReplica(Trial trial, HostId host, LeaderLog followed) {
         var log = followed.sentLog(trial);
-        int view = followed.number() + (trial.oneIn(2) ? 0 : trial.between(1, 5));
-        boolean wasLeader = followed.number() % 3 == host.index();
-        int servable = wasLeader ? log.size() : followed.number() > 2 ? followed.inherited() : 0;
+        int view = followed.view() + (trial.oneIn(2) ? 0 : trial.between(1, 5));
+        boolean wasLeader = followed.view() % 3 == host.index();
+        int servable = wasLeader ? log.size() : followed.view() > 2 ? followed.inherited() : 0;
         var served = log.subList(0, trial.oneIn(2) ? 0 : trial.between(0, servable));
-        return new ViewLab.Replica(view, followed.number(), log, served);
+        return new ViewLab.Replica(view, followed.view(), log, served);
     }
 
     private static void requireSameServedAndNoOlderView(

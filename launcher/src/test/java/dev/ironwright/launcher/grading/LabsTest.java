@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Tests that each lab gives full marks to two different solutions, and deducts points for each
@@ -111,6 +113,22 @@ class LabsTest {
                     lab.lab().levels().get(i).task() instanceof StudentTask.QuestionsTask;
             assertEquals(questions, outcome.hasPassed(), outcome::toString);
         }
+    }
+
+    @Tag("integration")
+    @Test
+    void unreachedGoalOfAnUneditedHandoutIsExplainedByTheInitialState() throws IOException {
+        var answers = Answers.to("paxos", 1_000);
+        var message =
+                GradedModel.compile(answers.lab(), Map.of())
+                        .checkLevel(answers.lab().levels().getFirst(), answers.plan())
+                        .outcome()
+                        .message();
+        assertTrue(
+                message.contains(
+                        "are false in the initial state, and no step within the bounds leads to"
+                                + " another state."),
+                message);
     }
 
     @Tag("long")
