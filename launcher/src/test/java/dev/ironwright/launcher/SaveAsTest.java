@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Tests `trace --save-as` on the traces of scenarios.
 class SaveAsTest {
@@ -51,6 +54,61 @@ class SaveAsTest {
         var page = Files.readString(folder.resolve("t.html"));
         assertTrue(page.contains("<p data-state=\"0\">One by one.</p>"));
         assertTrue(page.contains("<p data-state=\"1\">1 &lt; 2</p>"));
+    }
+
+    private static final String STEPS_WITH_FAULTS =
+            """
+            set: hosts=2
+
+            host0: Tick
+            #@ group host0
+            host1: Tick
+            #@ stopped host0
+            #@ cut host0 -> host1
+            host1: Tick
+            #@ none
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"svg", "html", "mmd", "puml"})
+    void faultsOfAScenarioAreExportedDirectlyAndThroughATraceFile(String extension)
+            throws IOException {
+        assertEquals(0, export(STEPS_WITH_FAULTS, "indirect." + extension).exit());
+        var run =
+                Run.of(
+                        "scenario",
+                        folder.resolve("count.scenario").toString(),
+                        "--save-as",
+                        folder.resolve("direct." + extension).toString());
+        assertEquals(0, run.exit(), run.err());
+        assertTrue(run.out().contains("! Partition: A = {host0}, B = {host1}"), run.out());
+        for (var fileName : List.of("direct.", "indirect.")) {
+            var diagram = Files.readString(folder.resolve(fileName + extension));
+            for (var text :
+                    List.of(
+                            "The partition heals",
+                            "host0 is stopped",
+                            "The link host0 → host1 is cut",
+                            "host0 resumes")) {
+                assertTrue(diagram.contains(text), fileName + extension + " lacks " + text);
+            }
+        }
+    }
+
+    @Test
+    void hiddenActionIsOmittedFromTheExportButItsFaultsRemain() throws IOException {
+        export(STEPS_WITH_FAULTS, "all.mmd");
+        var scenario = folder.resolve("count.scenario").toString();
+        var file = folder.resolve("hidden.mmd");
+        var misspelledRun =
+                Run.of("scenario", scenario, "--save-as", file.toString(), "--hide", "Tik");
+        assertTrue(misspelledRun.unwrappedErr().contains("one of Tick"), misspelledRun.err());
+        assertEquals(
+                0,
+                Run.of("scenario", scenario, "--save-as", file.toString(), "--hide", "Tick")
+                        .exit());
+        assertFalse(Files.readString(file).contains("Tick"));
+        assertTrue(Files.readString(file).contains("host0 is stopped"));
     }
 
     @Test

@@ -56,6 +56,9 @@ record DiagramGeometry(SequenceLayout layout) {
                     touches(wire, caption.label().bounds(), 2),
                     () -> caption.label() + " hides " + wire);
         }
+        for (var note : band.notes()) {
+            assertFalse(touches(wire, note.label().bounds(), 2), () -> note + " hides " + wire);
+        }
         for (var title : band.titles()) {
             int row = title.row().index();
             boolean own =

@@ -2,6 +2,7 @@ package dev.ironwright.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.invariants.report.diagram.DiagramEvents;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
@@ -126,7 +127,24 @@ class SequenceGeometryTest {
             }
         }
         var lanes = IntStream.rangeClosed(0, hosts).mapToObj(i -> new Lane("host" + i, 0)).toList();
-        return new SequenceDiagram(lanes, rows, arrows, specificationRows, OptionalInt.empty());
+        var notes = new ArrayList<DiagramEvents.EventNote>();
+        for (var row : rows) {
+            if (random.nextInt(4) == 0) {
+                notes.add(
+                        new DiagramEvents.EventNote(
+                                row.index(),
+                                row.laneIndex(),
+                                DiagramEvents.EventKind.FAULT,
+                                "Partition: A = {host0, host1}, B = {host2}"));
+            }
+        }
+        return new SequenceDiagram(
+                lanes,
+                rows,
+                arrows,
+                specificationRows,
+                OptionalInt.empty(),
+                new DiagramEvents(notes, List.of()));
     }
 
     private static String text(SplittableRandom random, String name) {

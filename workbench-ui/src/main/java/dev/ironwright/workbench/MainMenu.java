@@ -68,6 +68,8 @@ final class MainMenu extends MenuBar {
                         commands.navigationCommands().allCommands(),
                         commands.navigationCommands().playbackCommands(),
                         List.of(modelCommands.toggleBugHunt())));
+        addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());
+        addSubmenu("Events", commands.navigationCommands().faultCommands().storyCommands());
         addMenu("_Help", List.of(List.of(modelCommands.openManual())));
     }
 
@@ -82,6 +84,14 @@ final class MainMenu extends MenuBar {
                         event.consume();
                     }
                 });
+    }
+
+    /// Appends a submenu to the menu that was added last.
+    private void addSubmenu(String title, List<Command> submenuCommands) {
+        var submenu = new Menu(title);
+        submenuCommands.forEach(command -> submenu.getItems().add(command.createMenuItem()));
+        menuCommands.addAll(submenuCommands);
+        getMenus().getLast().getItems().add(submenu);
     }
 
     private void addMenu(String title, List<List<Command>> sections) {

@@ -1,9 +1,11 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.itf.TraceInterventions;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.report.TraceTree;
@@ -137,18 +139,25 @@ public final class TraceFiles {
             return;
         }
         var sequenceDiagram = CondensedSequence.of(currentSelection());
+        var fullSequence = currentSelection().sequenceDiagramProperty().get();
         var notes = explorationNotes();
+        var manualExecution =
+                workbench
+                        .explore()
+                        .activeExecution()
+                        .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE);
         var diagramExporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
         threads.submit(
                 () ->
                         format.map(it ->
                                         it.export(
                                                 toExecution(displayedTrace)
+                                                        .withFullSequence(fullSequence)
                                                         .withVisibleSequence(sequenceDiagram)
                                                         .withNotes(notes)))
                                 .orElseGet(() ->
                                         ExportResult.of(
-                                                toItfJson(displayedTrace, notes)
+                                                toItfJson(displayedTrace, notes, manualExecution)
                                                         .getBytes(StandardCharsets.UTF_8))),
                 export -> diagramExporter.writeExport("trace", export, file, () -> save(choosers)),
                 workbench.notices()::reportError);
@@ -207,7 +216,10 @@ public final class TraceFiles {
                 displayedTrace.loopStartIndex());
     }
 
-    private static String toItfJson(DisplayedTrace displayedTrace, List<TraceNote> notes) {
+    private static String toItfJson(
+            DisplayedTrace displayedTrace,
+            List<TraceNote> notes,
+            Optional<ManualExecution> manualExecution) {
         var subject = displayedTrace.configuredModel();
         var claimName =
                 displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
@@ -222,6 +234,7 @@ public final class TraceFiles {
                 ItfWriter.traceJson(
                         traceOrigin, TraceTree.of(displayedTrace.trace(), subject.instance()));
         displayedTrace.loopStartIndex().ifPresent(loopStart -> json.addProperty("loop", loopStart));
+        manualExecution.ifPresent(execution -> TraceInterventions.addToTrace(json, execution));
         return ItfFile.formatWithChecksum(TraceNote.addToTrace(json, notes));
     }
 

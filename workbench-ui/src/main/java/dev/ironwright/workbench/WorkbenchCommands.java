@@ -262,7 +262,8 @@ record WorkbenchCommands(
             Command stepForward,
             Command restart,
             Command randomStep,
-            List<Command> playbackCommands) {
+            List<Command> playbackCommands,
+            FaultCommands faultCommands) {
 
         static NavigationCommands of(WorkbenchViewModel workbench) {
             var isOnExplorePage = isCurrentPage(workbench, Page.EXPLORE);
@@ -317,7 +318,8 @@ record WorkbenchCommands(
                             List.of("Shortcut+R"),
                             isOnExplorePage,
                             exploreViewModel.actionList()::takeRandomStep),
-                    createPlaybackCommands(exploreViewModel.playback(), isOnExplorePage));
+                    createPlaybackCommands(exploreViewModel.playback(), isOnExplorePage),
+                    FaultCommands.of(workbench));
         }
 
         private static Command exploreFromHereCommand(

@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.text.AnsiStyle;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Formats a replayed scenario: its steps, interleaved with its notes, assertions and
 /// questions.
@@ -46,19 +48,35 @@ public final class ScenarioText {
         lines.addAll(
                 wrap("", "  ", List.of(modelName, nonDefaultBoundsText(replayResult.scenario()))));
         lines.add("");
-        replayResult
-                .trace()
-                .ifPresent(trace ->
-                        lines.addAll(
-                                new TraceText(style)
-                                        .formatLines(
-                                                TraceTree.of(trace, instance),
-                                                stepsTaken ->
-                                                        annotationsAt(replayResult, stepsTaken))));
+        replayResult.trace().ifPresent(trace -> lines.addAll(traceLines(replayResult, trace)));
         lines.addAll(hiddenStepLines(replayResult));
         lines.add("");
         lines.addAll(verdictLines(replayResult));
         return lines;
+    }
+
+    /// Formats the visible states, each followed by its annotations and injected faults.
+    private List<String> traceLines(ReplayResult replayResult, Trace trace) {
+        var execution = ManualExecution.of(instance, trace, replayResult.scenario());
+        return new TraceText(style)
+                .formatLines(
+                        TraceTree.of(trace, instance),
+                        stepsTaken ->
+                                Stream.concat(
+                                                annotationsAt(replayResult, stepsTaken).stream(),
+                                                execution.faultEventsAt(stepsTaken).stream()
+                                                        .flatMap(event ->
+                                                                wrap(
+                                                                        INDENT
+                                                                                + style
+                                                                                        .styleWarning(
+                                                                                                "! "),
+                                                                        "",
+                                                                        List.of(
+                                                                                event
+                                                                                        .description()))
+                                                                        .stream()))
+                                        .toList());
     }
 
     /// Lists the steps that follow an unanswered question. The resulting states are omitted,

@@ -6,7 +6,6 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
-import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.css.PseudoClass;
@@ -22,11 +21,12 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Renders a visited state in the exploration tree, with icons for violations, goals and notes.
-final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
+/// Renders a row of the exploration tree. A state has icons for violations, goals and notes.
+final class ExplorationNodeCell extends TreeCell<VisitedRow> {
 
     private static final PseudoClass ON_PATH_PSEUDO_CLASS = PseudoClass.getPseudoClass("on-path");
     private static final PseudoClass CURRENT_PSEUDO_CLASS = PseudoClass.getPseudoClass("here");
@@ -42,19 +42,22 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
                 MouseEvent.MOUSE_PRESSED,
                 event -> {
                     if (event.isShortcutDown() && getItem() != null) {
-                        viewModel.inspection().compareWith(Optional.of(getItem()));
+                        viewModel.inspection().compareWith(Optional.of(getItem().node()));
                         event.consume();
                     }
                 });
     }
 
     @Override
-    protected void updateItem(@Nullable ExplorationNode node, boolean isEmpty) {
-        super.updateItem(node, isEmpty);
+    protected void updateItem(@Nullable VisitedRow row, boolean isEmpty) {
+        super.updateItem(row, isEmpty);
         setText(null);
-        var shownNode = isEmpty ? null : node;
-        setGraphic(shownNode == null ? null : withDroppedBranches(createRow(shownNode), shownNode));
-        setTooltip(shownNode == null ? null : Buttons.createTooltip(tooltipText(shownNode)));
+        setGraphic(null);
+        setTooltip(null);
+        var shownNode = isEmpty || row == null ? null : row.node();
+        if (!isEmpty && row != null) {
+            showRow(row);
+        }
         pseudoClassStateChanged(
                 ON_PATH_PSEUDO_CLASS, shownNode != null && nodesOnPath.contains(shownNode));
         pseudoClassStateChanged(
@@ -63,6 +66,36 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
                         .explorationTree()
                         .filter(tree -> tree.currentNode() == shownNode)
                         .isPresent());
+    }
+
+    private void showRow(VisitedRow row) {
+        switch (row) {
+            case VisitedRow.StateRow(var node) -> {
+                setGraphic(withDroppedBranches(createRow(node), node));
+                setTooltip(Buttons.createTooltip(tooltipText(node)));
+            }
+            case VisitedRow.CommandRow(var title, var stepNodes) -> {
+                var stepCountLabel = styledLabel(stepNodes.size() + " steps", "step-index");
+                stepCountLabel.setMinWidth(USE_PREF_SIZE);
+                var commandRow = showNumberedText(stepNodes.getFirst(), title, "visit-title");
+                commandRow.getChildren().add(stepCountLabel);
+                addResultIcons(commandRow, stepNodes);
+            }
+            case VisitedRow.FaultRow(var node, var event) ->
+                    showNumberedText(
+                            node,
+                            event.description(),
+                            event.isRecovery() ? "visit-recovery" : "visit-fault");
+            case VisitedRow.RoleChangeRow(var node, var description) ->
+                    showNumberedText(node, description, "visit-role");
+        }
+    }
+
+    private HBox showNumberedText(ExplorationNode node, String text, String styleClass) {
+        var row = numberedRow(node, text, styleClass);
+        setGraphic(row);
+        setTooltip(Buttons.createTooltip(text));
+        return row;
     }
 
     /// Returns the node's row, with a message below it for each branch that was dropped
@@ -77,15 +110,20 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
         return rows;
     }
 
-    private HBox createRow(ExplorationNode node) {
+    private static HBox numberedRow(ExplorationNode node, String text, String styleClass) {
         var depthLabel =
                 styledLabel(String.valueOf(TraceTree.displayNumber(node.depth())), "step-index");
         depthLabel.setMinWidth(Math.max(18, 8 * depthLabel.getText().length()));
         depthLabel.setAlignment(Pos.CENTER_RIGHT);
-        var titleLabel = styledLabel(titleText(node), "visit-title");
+        var titleLabel = styledLabel(text, styleClass);
         titleLabel.setMinWidth(0);
         var row = new HBox(6, depthLabel, titleLabel);
         row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    private HBox createRow(ExplorationNode node) {
+        var row = numberedRow(node, titleText(node), "visit-title");
         var hostName = hostName(node);
         if (!hostName.isEmpty()) {
             var hostLabel = styledLabel(hostName, "step-host");
@@ -93,10 +131,7 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
             hostLabel.setMinWidth(USE_PREF_SIZE);
             row.getChildren().add(hostLabel);
         }
-        node.claimResults().ifPresent(claimResults -> addResultIcons(row, claimResults));
-        if (!node.interventions().equals(node.inheritedInterventions())) {
-            row.getChildren().add(Icons.of(Feather.POWER));
-        }
+        addResultIcons(row, List.of(node));
         if (viewModel.inspection().comparedNodeProperty().get().equals(Optional.of(node))) {
             row.getChildren().add(Icons.of(Feather.COLUMNS, "note-sign"));
         }
@@ -106,11 +141,11 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
         return row;
     }
 
-    private static void addResultIcons(HBox row, ClaimResults claimResults) {
-        if (!claimResults.violations().isEmpty()) {
+    private static void addResultIcons(HBox row, List<ExplorationNode> nodes) {
+        if (nodes.stream().anyMatch(ExplorationNode::violatesClaim)) {
             row.getChildren().add(Icons.of(Feather.X_CIRCLE, "icon-bad"));
         }
-        if (!claimResults.reachedGoals().isEmpty()) {
+        if (nodes.stream().anyMatch(node -> !node.firstReachedGoals().isEmpty())) {
             row.getChildren().add(Icons.of(Feather.FLAG, "icon-good"));
         }
     }
@@ -176,7 +211,7 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
                     claimResults
                             .violations()
                             .forEach(it -> lines.add("✕ " + it.property() + " is violated"));
-                    claimResults.reachedGoals().forEach(goal -> lines.add("⚑ reaches " + goal));
+                    node.firstReachedGoals().forEach(goal -> lines.add("⚑ reaches " + goal));
                 });
         node.notes().forEach(lines::add);
         lines.addAll(node.droppedBranchMessages());

@@ -6,6 +6,7 @@ import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TreeItem;
 import javafx.scene.control.TreeView;
@@ -17,25 +18,30 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Displays the tree of visited states, indenting only at branches. A click jumps to a state.
+/// Displays the [VisitedOutline] of an exploration. A click jumps to a state.
 final class ExplorationTreeView extends VBox {
 
     private final ExploreViewModel viewModel;
-    private final TreeView<ExplorationNode> treeView = new TreeView<>(new TreeItem<>());
-    private final Map<ExplorationNode, TreeItem<ExplorationNode>> treeItemsByNode = new HashMap<>();
+    private final TreeView<VisitedRow> treeView = new TreeView<>(new TreeItem<>());
+    private final Map<VisitedRow, TreeItem<VisitedRow>> treeItemsByRow = new HashMap<>();
     private final Set<ExplorationNode> nodesOnPath =
             Collections.newSetFromMap(new IdentityHashMap<>());
-    private int shownNodeCount;
+    private List<VisitedOutline> shownOutlines = List.of();
 
     ExplorationTreeView(ExploreViewModel viewModel) {
         this.viewModel = viewModel;
@@ -45,7 +51,9 @@ final class ExplorationTreeView extends VBox {
         treeView.setAccessibleText("Visited");
         treeView.setCellFactory(_ -> new ExplorationNodeCell(viewModel, nodesOnPath));
         treeView.setOnMouseClicked(event -> {
-            if (event.getButton() == MouseButton.PRIMARY && !event.isShortcutDown()) {
+            if (event.getButton() == MouseButton.PRIMARY
+                    && !event.isShortcutDown()
+                    && !isDisclosureArrow(event.getPickResult().getIntersectedNode())) {
                 goToSelectedNode();
             }
         });
@@ -63,7 +71,8 @@ final class ExplorationTreeView extends VBox {
         VBox.setVgrow(treeView, Priority.ALWAYS);
         getChildren().addAll(createHeader(), treeView);
         viewModel.positionChangeCountProperty().subscribe(_ -> syncWithModel());
-        viewModel.annotationChangeCountProperty().subscribe(_ -> refreshCells());
+        viewModel.annotationChangeCountProperty().subscribe(_ -> syncWithModel());
+        viewModel.traceViewModel().hiddenActions().subscribe(this::syncWithModel);
         viewModel.inspection().comparedNodeProperty().subscribe(treeView::refresh);
     }
 
@@ -106,10 +115,12 @@ final class ExplorationTreeView extends VBox {
                         pinButton,
                         removeButton,
                         Buttons.iconButton(
-                                Feather.CHEVRONS_DOWN, "Expand all branches", () -> expandAll()),
+                                Feather.CHEVRONS_DOWN,
+                                "Expand all branches and commands",
+                                () -> expandAll()),
                         Buttons.iconButton(
                                 Feather.CHEVRONS_UP,
-                                "Collapse other branches",
+                                "Collapse commands and other branches",
                                 () -> collapseOtherBranches()));
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
@@ -120,17 +131,25 @@ final class ExplorationTreeView extends VBox {
         return stateCount == 1 ? "1 state" : "%,d states".formatted(stateCount);
     }
 
+    private static boolean isDisclosureArrow(@Nullable Node clickedNode) {
+        return Stream.iterate(clickedNode, Objects::nonNull, Node::getParent)
+                .anyMatch(node -> node.getStyleClass().contains("tree-disclosure-node"));
+    }
+
     private void goToSelectedNode() {
         var selectedItem = treeView.getSelectionModel().getSelectedItem();
         if (selectedItem != null && selectedItem.getValue() != null) {
-            viewModel.moveTo(selectedItem.getValue());
+            viewModel.moveTo(selectedItem.getValue().node());
         }
     }
 
     private void removeSelectedBranch() {
         var selectedItem = treeView.getSelectionModel().getSelectedItem();
         if (selectedItem != null && selectedItem.getValue() != null) {
-            viewModel.removeBranch(selectedItem.getValue());
+            viewModel.removeBranch(
+                    selectedItem.getValue() instanceof VisitedRow.CommandRow commandRow
+                            ? commandRow.stepNodes().getFirst()
+                            : selectedItem.getValue().node());
         }
     }
 
@@ -138,74 +157,73 @@ final class ExplorationTreeView extends VBox {
         nodesOnPath.clear();
         var explorationTree = viewModel.explorationTree();
         explorationTree.ifPresent(currentTree -> nodesOnPath.addAll(currentTree.activePath()));
-        int nodeCount = explorationTree.map(ExplorationTree::nodeCount).orElse(0);
-        if (nodeCount != shownNodeCount
-                || nodeCount > 0 && treeItemsByNode.isEmpty()
-                || lacksCurrentNode(explorationTree)) {
-            shownNodeCount = nodeCount;
-            rebuildTreeItems(explorationTree);
+        var selectedRow =
+                Optional.ofNullable(treeView.getSelectionModel().getSelectedItem())
+                        .map(TreeItem::getValue);
+        var outlines =
+                explorationTree
+                        .map(tree ->
+                                VisitedOutline.of(tree, viewModel.traceViewModel().hiddenActions()))
+                        .orElse(List.of());
+        if (!outlines.equals(shownOutlines)) {
+            shownOutlines = outlines;
+            var previousItemsByRow = Map.copyOf(treeItemsByRow);
+            treeItemsByRow.clear();
+            treeView.getRoot().getChildren().setAll(createItems(outlines, previousItemsByRow));
         }
         treeView.refresh();
         explorationTree
-                .map(ExplorationTree::currentNode)
-                .map(treeItemsByNode::get)
+                .flatMap(tree -> findItemOf(tree.currentNode(), selectedRow))
                 .ifPresent(this::expandAndScrollTo);
     }
 
-    /// Redraws the cells after claim results or notes change, keeping the current state
-    /// visible.
-    private void refreshCells() {
-        treeView.refresh();
-        viewModel
-                .explorationTree()
-                .map(ExplorationTree::currentNode)
-                .map(treeItemsByNode::get)
-                .ifPresent(this::expandAndScrollTo);
-    }
-
-    private boolean lacksCurrentNode(Optional<ExplorationTree> explorationTree) {
-        return explorationTree
-                .filter(currentTree -> !treeItemsByNode.containsKey(currentTree.currentNode()))
-                .isPresent();
-    }
-
-    private void rebuildTreeItems(Optional<ExplorationTree> explorationTree) {
-        var collapsedByNode = new HashMap<ExplorationNode, Boolean>();
-        treeItemsByNode.forEach(
-                (node, treeItem) -> collapsedByNode.put(node, !treeItem.isExpanded()));
-        treeItemsByNode.clear();
-        var roots = explorationTree.map(ExplorationTree::roots).orElse(List.of());
-        treeView.getRoot()
-                .getChildren()
-                .setAll(roots.stream().map(this::createSubtreeItem).toList());
-        treeItemsByNode.forEach((node, treeItem) ->
-                treeItem.setExpanded(!collapsedByNode.getOrDefault(node, false)));
-    }
-
-    /// Creates the tree item for a node and its descendants. A run of states without branching
-    /// is shown as a flat list, so the indentation grows only where the exploration branches.
-    private TreeItem<ExplorationNode> createSubtreeItem(ExplorationNode node) {
-        var treeItem = createTreeItem(node);
-        var lastNode = node;
-        var lastItem = treeItem;
-        while (lastNode.children().size() == 1) {
-            lastNode = lastNode.children().getFirst();
-            lastItem = createTreeItem(lastNode);
-            treeItem.getChildren().add(lastItem);
+    /// Creates tree items. Commands start collapsed, and known rows keep their expansion.
+    private List<TreeItem<VisitedRow>> createItems(
+            List<VisitedOutline> outlines,
+            Map<VisitedRow, TreeItem<VisitedRow>> previousItemsByRow) {
+        var treeItems = new ArrayList<TreeItem<VisitedRow>>();
+        for (var outline : outlines) {
+            var treeItem = new TreeItem<>(outline.row());
+            var previousItem = previousItemsByRow.get(outline.row());
+            treeItem.setExpanded(
+                    previousItem == null
+                            ? !(outline.row() instanceof VisitedRow.CommandRow)
+                            : previousItem.isExpanded());
+            treeItem.getChildren().setAll(createItems(outline.children(), previousItemsByRow));
+            treeItemsByRow.put(outline.row(), treeItem);
+            treeItems.add(treeItem);
         }
-        for (var branch : lastNode.children()) {
-            lastItem.getChildren().add(createSubtreeItem(branch));
-        }
-        return treeItem;
+        return treeItems;
     }
 
-    private TreeItem<ExplorationNode> createTreeItem(ExplorationNode node) {
-        var treeItem = new TreeItem<>(node);
-        treeItemsByNode.put(node, treeItem);
-        return treeItem;
+    /// Returns the item that represents a node: the selected one if it does, and otherwise
+    /// preferably one that needs no command to be expanded.
+    private Optional<TreeItem<VisitedRow>> findItemOf(
+            ExplorationNode node, Optional<VisitedRow> selectedRow) {
+        return selectedRow
+                .filter(row -> row.node() == node)
+                .map(treeItemsByRow::get)
+                .or(() ->
+                        treeItemsByRow.values().stream()
+                                .filter(treeItem -> treeItem.getValue().node() == node)
+                                .min(
+                                        Comparator.comparing(
+                                                        ExplorationTreeView::isInCollapsedCommand)
+                                                .thenComparing(treeItem ->
+                                                        !(treeItem.getValue()
+                                                                instanceof VisitedRow.StateRow))
+                                                .thenComparingInt(treeItem ->
+                                                        -treeItem.getParent()
+                                                                .getChildren()
+                                                                .indexOf(treeItem))));
     }
 
-    private void expandAndScrollTo(TreeItem<ExplorationNode> treeItem) {
+    private static boolean isInCollapsedCommand(TreeItem<VisitedRow> treeItem) {
+        return treeItem.getParent().getValue() instanceof VisitedRow.CommandRow
+                && !treeItem.getParent().isExpanded();
+    }
+
+    private void expandAndScrollTo(TreeItem<VisitedRow> treeItem) {
         for (var ancestor = treeItem.getParent();
                 ancestor != null;
                 ancestor = ancestor.getParent()) {
@@ -222,7 +240,7 @@ final class ExplorationTreeView extends VBox {
     }
 
     /// Scrolls as little as possible to show an item.
-    private void scrollTo(TreeItem<ExplorationNode> treeItem) {
+    private void scrollTo(TreeItem<VisitedRow> treeItem) {
         int rowIndex = treeView.getRow(treeItem);
         if (rowIndex >= 0
                 && treeView.lookup(".virtual-flow") instanceof VirtualFlow<?> virtualFlow) {
@@ -231,11 +249,12 @@ final class ExplorationTreeView extends VBox {
     }
 
     private void expandAll() {
-        treeItemsByNode.values().forEach(treeItem -> treeItem.setExpanded(true));
+        treeItemsByRow.values().forEach(treeItem -> treeItem.setExpanded(true));
     }
 
     private void collapseOtherBranches() {
-        treeItemsByNode.forEach(
-                (node, treeItem) -> treeItem.setExpanded(nodesOnPath.contains(node)));
+        treeItemsByRow.forEach((row, treeItem) ->
+                treeItem.setExpanded(
+                        row instanceof VisitedRow.StateRow && nodesOnPath.contains(row.node())));
     }
 }

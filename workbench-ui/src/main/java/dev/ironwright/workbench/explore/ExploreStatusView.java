@@ -250,11 +250,12 @@ final class ExploreStatusView extends VBox {
         } else {
             var claimResults = currentNode.claimResults().get();
             addViolations(statusRows, claimResults);
-            if (!claimResults.reachedGoals().isEmpty()) {
+            var newGoals = currentNode.goalsReachedByLastCommand();
+            if (!newGoals.isEmpty()) {
                 var statusRow =
                         createStatusRow(
                                 Feather.FLAG,
-                                "Goals reached: " + String.join(", ", claimResults.reachedGoals()),
+                                "Goals reached: " + String.join(", ", newGoals),
                                 "standing-good");
                 var goalsLabel = (Label) statusRow.getChildren().getLast();
                 goalsLabel.setWrapText(false);

@@ -94,6 +94,7 @@ final class ExploreToolbar extends HBox {
                         initialStateMenu,
                         Panes.spacer(),
                         new PlaybackBar(viewModel.playback()),
+                        createNetworkButton(),
                         Panes.spacer(),
                         createSearchAndScenarioBar(
                                 context.searchFromHereCommand(),
@@ -109,6 +110,16 @@ final class ExploreToolbar extends HBox {
                 .subscribe(initialStates ->
                         Panes.setShown(initialStateMenu, initialStates.size() > 1));
         updateControls();
+    }
+
+    private Button createNetworkButton() {
+        var button =
+                Buttons.iconButton(
+                        Feather.SCISSORS,
+                        "Partition the hosts or cut a link (Ctrl+K)",
+                        viewModel.network()::toggleEditor);
+        button.setId("edit-network");
+        return button;
     }
 
     private HBox createSearchAndScenarioBar(Command searchCommand, MenuButton scenariosMenu) {

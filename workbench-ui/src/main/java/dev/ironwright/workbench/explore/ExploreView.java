@@ -15,6 +15,7 @@ import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.detail.StepCodeView;
 import dev.ironwright.workbench.trace.model.FieldDiff;
+import dev.ironwright.workbench.trace.sequence.HostVisibilityMenu;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
@@ -73,6 +74,7 @@ public final class ExploreView extends StackPane {
         detailTabs = createDetailTabs();
         var hostsAndStatus =
                 new VBox(
+                        new NetworkBar(viewModel),
                         hostsView,
                         new ExploreStatusView(
                                 viewModel,
@@ -257,6 +259,11 @@ public final class ExploreView extends StackPane {
                         sequenceView,
                         Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
         var diagramButtons = sequenceView.createToolButtons();
+        viewModel
+                .traceViewModel()
+                .visibilityMenuRequestCountProperty()
+                .subscribe((_, _) -> HostVisibilityMenu.openIn(diagramButtons));
+        viewModel.presentationModeProperty().subscribe((_, _) -> sequenceView.resetZoom());
         diagramSelector
                 .isFirstDiagramShown()
                 .subscribe(isActive -> Panes.setShown(diagramButtons, isActive));

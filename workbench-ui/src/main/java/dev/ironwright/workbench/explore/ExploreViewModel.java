@@ -3,6 +3,7 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
@@ -19,7 +20,6 @@ import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel;
-import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 
 import javafx.beans.property.BooleanProperty;
@@ -60,6 +60,7 @@ public final class ExploreViewModel {
     private final ExplorationHistory explorationHistory = new ExplorationHistory();
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
+    private final NetworkViewModel network = new NetworkViewModel(this);
     private final BooleanProperty bugHuntMode = new SimpleBooleanProperty();
     private final BooleanProperty presentationMode = new SimpleBooleanProperty();
     private String modelName = "";
@@ -96,6 +97,11 @@ public final class ExploreViewModel {
 
     public Optional<ExplorationTree> explorationTree() {
         return session.get().map(ExplorationSession::tree);
+    }
+
+    /// Returns the current path with its faults.
+    public Optional<ManualExecution> activeExecution() {
+        return session.get().map(it -> it.executionOf(it.tree().activePath()));
     }
 
     /// A counter that changes whenever the tree or current state changes.
@@ -144,6 +150,10 @@ public final class ExploreViewModel {
 
     public PlaybackViewModel playback() {
         return playback;
+    }
+
+    public NetworkViewModel network() {
+        return network;
     }
 
     public InspectionViewModel inspection() {
@@ -210,8 +220,8 @@ public final class ExploreViewModel {
                 this::showError);
     }
 
-    private ExploredModel exploredModelOf(ConfiguredModel model) {
-        return new ExploredModel(explorationFactory, model.instance(), model.searchPlan());
+    private ExploredModel exploredModelOf(ConfiguredModel subject) {
+        return new ExploredModel(explorationFactory, subject.instance(), subject.searchPlan());
     }
 
     /// Starts a new exploration from a scenario file.
@@ -233,6 +243,7 @@ public final class ExploreViewModel {
             modelName = newModelName;
             actionListViewModel.filterTextProperty().set("");
             inspection.watchList().clear();
+            traceViewModel.hiddenActions().clear();
         }
         isLoadingSession = false;
         errorMessage.set("");
@@ -416,7 +427,7 @@ public final class ExploreViewModel {
                 });
     }
 
-    /// Notifies the views that a note has changed.
+    /// Notifies the views that a note or role change has been added or changed.
     void onNotesChanged() {
         annotationChangeCount.set(annotationChangeCount.get() + 1);
     }
@@ -427,34 +438,25 @@ public final class ExploreViewModel {
         var currentSession = session.get().orElseThrow();
         var node = currentSession.tree().currentNode();
         explorationHistory.recordMove(new ExplorationHistory.Location(currentSession, node));
+        var pathNodes = visiblePath(currentSession.tree());
         shortestPath.onPositionChanged();
         playback.onPositionChanged();
         actionListViewModel.loadActions(
                 backgroundJob, currentSession, bugHuntMode.get(), this::showError);
         positionChangeCount.set(positionChangeCount.get() + 1);
-        updateDiagrams(currentSession);
-        inspection.showSession(currentSession, visiblePath(currentSession.tree()));
+        new PathDiagrams(traceViewModel, chainsViewModel, diagrams)
+                .show(
+                        backgroundJob,
+                        currentSession,
+                        pathNodes,
+                        this::onNotesChanged,
+                        this::showError);
+        inspection.showSession(currentSession, pathNodes);
         evaluateClaims(currentSession, currentSession.tree().activePath());
     }
 
     private List<ExplorationNode> visiblePath(ExplorationTree tree) {
         return presentationMode.get() ? tree.currentNode().pathFromRoot() : tree.activePath();
-    }
-
-    private void updateDiagrams(ExplorationSession currentSession) {
-        var pathNodes = visiblePath(currentSession.tree());
-        var trace = pathNodes.getLast().traceFromRoot();
-        var instance = currentSession.configuredModel().instance();
-        int selectedIndex = currentSession.tree().currentNode().depth();
-        backgroundJob.addTask(
-                () -> TraceContent.of(instance, trace, selectedIndex),
-                diagramContent -> {
-                    traceViewModel.show(diagramContent, selectedIndex);
-                    chainsViewModel.showTrace(instance, trace.states(), selectedIndex);
-                    diagrams.showTrace(instance, trace, selectedIndex);
-                    traceViewModel.setEndsInViolation(pathNodes.getLast().violatesClaim());
-                },
-                this::showError);
     }
 
     /// Evaluates the claims, in the background, in each of these states that is not yet

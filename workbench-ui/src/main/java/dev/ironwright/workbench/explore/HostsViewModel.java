@@ -1,14 +1,15 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.hosts.HostControls;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Applies the commands of the host view to the current exploration.
@@ -42,17 +43,15 @@ public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostC
     public void updateInterventions(UnaryOperator<UserInterventions> interventionUpdate) {
         var session = exploreViewModel.sessionProperty().get();
         if (session.isPresent() && allowsSteps()) {
-            var node = currentNode();
-            var interventionEdit =
-                    new ExplorationHistory.InterventionEdit(
-                            node,
-                            node.interventions(),
-                            interventionUpdate.apply(node.interventions()));
-            interventionEdit.redo();
-            exploreViewModel
-                    .explorationHistory()
-                    .recordEdit(
-                            interventionEdit, new ExplorationHistory.Location(session.get(), node));
+            var tree = session.get().tree();
+            tree.changeInterventions(interventionUpdate.apply(currentNode().interventions()))
+                    .ifPresent(edit ->
+                            exploreViewModel
+                                    .explorationHistory()
+                                    .recordEdit(
+                                            edit,
+                                            new ExplorationHistory.Location(
+                                                    session.get(), tree.currentNode())));
             exploreViewModel.onPositionChanged();
         }
     }
@@ -67,7 +66,7 @@ public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostC
                                 .ifPresentOrElse(
                                         it -> takeStep(it.transition()),
                                         () ->
-                                                updateInterventions(
-                                                        it -> it.withDroppedPacket(packet))));
+                                                updateInterventions(it ->
+                                                        it.withDroppedPackets(List.of(packet)))));
     }
 }

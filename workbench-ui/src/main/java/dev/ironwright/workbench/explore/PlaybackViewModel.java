@@ -1,9 +1,11 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.StepScheduler;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Takes steps for the user: one at a time while playing, or a whole run at once.
 public final class PlaybackViewModel {
@@ -66,23 +69,7 @@ public final class PlaybackViewModel {
                 || !exploreViewModel.actionList().isLoadedFor(currentNode.get())) {
             return;
         }
-        var nextNodeOnPath =
-                currentNode
-                        .get()
-                        .lastVisitedChild()
-                        .filter(childNode ->
-                                childNode
-                                        .interventions()
-                                        .equals(
-                                                currentNode
-                                                        .get()
-                                                        .interventions()
-                                                        .afterStep(
-                                                                childNode
-                                                                        .incomingTransition()
-                                                                        .orElseThrow()
-                                                                        .step())));
-        if (nextNodeOnPath.isPresent()) {
+        if (currentNode.get().lastVisitedChild().isPresent()) {
             exploreViewModel.stepForward();
         } else if (availableSteps.isPresent()) {
             var scheduler = StepScheduler.forPlayback(random.split());
@@ -92,32 +79,74 @@ public final class PlaybackViewModel {
                                     stepsOfState == availableSteps.get()
                                             ? scheduler.chooseNextStep(stepsOfState)
                                             : Optional.empty(),
-                    "");
+                    runResult -> addScheduledSteps(runResult, "Play", "", List.of()));
         }
     }
 
+    /// Takes the automatic steps. Packets that only a manual action receives then count as having
+    /// arrived at their destinations.
     public void runUntilQuiescent() {
         runScheduler(
                 _ -> StepScheduler.untilQuiescent(),
-                "The system is quiet. Fire a timeout or take an action to continue.");
+                runResult -> {
+                    var arrivedPackets =
+                            runResult
+                                    .finalSteps()
+                                    .map(AvailableSteps::packetsAwaitingManualAction)
+                                    .orElse(List.of());
+                    if (runResult.takenSteps().isEmpty()) {
+                        exploreViewModel
+                                .hosts()
+                                .updateInterventions(it -> it.withArrivedPackets(arrivedPackets));
+                    }
+                    addScheduledSteps(runResult, "Run until quiet", "", arrivedPackets);
+                    if (runResult.finalSteps().isPresent()) {
+                        resultMessage.set(
+                                "The system is quiet. Fire a timeout or take an action to"
+                                        + " continue.");
+                    }
+                });
     }
 
     public void deliverAllPackets() {
-        runScheduler(StepScheduler::deliveringAllPackets, "No packet can be delivered.");
+        runScheduler(
+                StepScheduler::deliveringAllPackets,
+                runResult ->
+                        addScheduledSteps(
+                                runResult,
+                                "Deliver all",
+                                "No packet can be delivered.",
+                                List.of()));
+    }
+
+    /// Delivers the packets that waited while the network was interrupted.
+    void deliverWaitingPackets(List<Packet<?>> packets) {
+        runScheduler(
+                stepsOfState -> StepScheduler.deliveringPackets(stepsOfState, packets::contains),
+                runResult ->
+                        addScheduledSteps(
+                                runResult,
+                                "Deliver the waiting packets",
+                                packets.isEmpty() ? "" : "No waiting packet has an effect now.",
+                                List.of()));
     }
 
     void fireTimeout(HostId host) {
         runScheduler(
                 stepsOfState -> StepScheduler.firingTimeouts(host, stepsOfState),
-                "A timeout of %s has no effect now.".formatted(host));
+                runResult ->
+                        addScheduledSteps(
+                                runResult,
+                                "Timeout of " + host,
+                                "A timeout of %s has no effect now.".formatted(host),
+                                List.of()));
     }
 
     /// Lets a scheduler choose and take steps in the background. First waits until the enabled
     /// steps of the current state have been computed.
-    ///
-    /// @param noStepsMessage the message to show if the scheduler takes no step
     private void runScheduler(
-            Function<AvailableSteps, StepScheduler> schedulerFactory, String noStepsMessage) {
+            Function<AvailableSteps, StepScheduler> schedulerFactory,
+            Consumer<StepScheduler.RunResult> onFinished) {
         runWhenStepsLoaded(stepsOfState -> {
             schedulerJob.discardRun();
             schedulerRunning.set(true);
@@ -125,7 +154,7 @@ public final class PlaybackViewModel {
                     (jobControl, _) ->
                             schedulerFactory.apply(stepsOfState).run(stepsOfState, jobControl),
                     _ -> {},
-                    steps -> addScheduledSteps(steps, noStepsMessage),
+                    onFinished,
                     failure -> {
                         schedulerRunning.set(false);
                         isPlaying.set(false);
@@ -134,7 +163,8 @@ public final class PlaybackViewModel {
         });
     }
 
-    private void runWhenStepsLoaded(Consumer<AvailableSteps> command) {
+    /// Runs a command as soon as the steps of the current state have been computed.
+    void runWhenStepsLoaded(Consumer<AvailableSteps> command) {
         pendingCommand =
                 Optional.of(command)
                         .filter(_ ->
@@ -150,16 +180,32 @@ public final class PlaybackViewModel {
 
     /// Adds the steps that the scheduler took to the exploration tree. One undo reverts them
     /// all.
-    private void addScheduledSteps(List<StepScheduler.CheckedStep> steps, String noStepsMessage) {
+    ///
+    /// @param noStepsMessage the message to show if the scheduler took no step
+    /// @param arrivedPackets the packets that wait at their destinations after the last step
+    private void addScheduledSteps(
+            StepScheduler.RunResult runResult,
+            String commandTitle,
+            String noStepsMessage,
+            List<Packet<?>> arrivedPackets) {
+        var steps = runResult.takenSteps();
         schedulerRunning.set(false);
         if (steps.isEmpty()) {
             resultMessage.set(noStepsMessage);
             return;
         }
         var tree = exploreViewModel.explorationTree().orElseThrow();
-        for (var step : steps) {
-            tree.takeStep(step.enabledStep());
-            tree.currentNode().setClaimResults(step.claimResults());
+        for (int i = 0; i < steps.size(); i++) {
+            tree.takeStep(
+                    steps.get(i).enabledStep(),
+                    i < steps.size() - 1
+                            ? UnaryOperator.identity()
+                            : it -> it.withArrivedPackets(arrivedPackets));
+            tree.currentNode().setClaimResults(steps.get(i).claimResults());
+        }
+        if (steps.size() > 1) {
+            tree.currentNode()
+                    .setCompletedRun(new ExplorationNode.CommandRun(commandTitle, steps.size()));
         }
         exploreViewModel.onPositionChanged();
         if (!steps.getLast().claimResults().violations().isEmpty()) {

@@ -59,12 +59,17 @@ public final class BannerViewModel {
             case RunState.Idle _ -> idleBanner(modelName.getValue(), disabledReason.getValue());
             case RunState.Running runningState -> runningBanner(runningState);
             case RunState.Finished(var configuredModel, _, _) ->
-                    Banner.of(
-                            configuredModel.name(),
-                            configuredModel
-                                    .toCheckDocument(
-                                            runViewModel.lastReportProperty().get().orElseThrow())
-                                    .summaryReport());
+                    withStartingPoint(
+                            configuredModel,
+                            Banner.of(
+                                    configuredModel.name(),
+                                    configuredModel
+                                            .toCheckDocument(
+                                                    runViewModel
+                                                            .lastReportProperty()
+                                                            .get()
+                                                            .orElseThrow())
+                                            .summaryReport()));
             case RunState.Crashed(var configuredModel, CheckpointException cause) ->
                     new Banner(
                             Severity.BAD,
@@ -79,6 +84,22 @@ public final class BannerViewModel {
                                     + " report it.",
                             failure.toString());
         };
+    }
+
+    /// Adds the state from which a search started, unless it started from the initial states.
+    private static Banner withStartingPoint(ConfiguredModel configuredModel, Banner resultBanner) {
+        return configuredModel
+                .prefixTrace()
+                .map(prefixTrace ->
+                        new Banner(
+                                resultBanner.severity(),
+                                resultBanner.headline(),
+                                "Searched from state %,d, ignoring manual stops, isolations, partitions and drops. %s"
+                                        .formatted(prefixTrace.length(), resultBanner.detailText())
+                                        .strip(),
+                                resultBanner.monospacedText(),
+                                resultBanner.warnings()))
+                .orElse(resultBanner);
     }
 
     private static Banner idleBanner(String modelName, String disabledReason) {

@@ -91,6 +91,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     private void resetFilters() {
         watchList.clear();
+        hiddenActions().clear();
         disabledActionsViewModel.filterTextProperty().set("");
         showChangesOnlyProperty().set(false);
         comparisonViewModel.showChangesOnlyProperty().set(false);

@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMultiset;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.intervention.NetworkFaults;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.testing.Seeds;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.ExportWriter;
@@ -118,7 +119,15 @@ class SavedTreeTest {
                 availableSteps.enabledSteps().stream()
                         .filter(it -> it.trigger() != Trigger.AUTOMATIC)
                         .toList();
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(19)) {
+            case 16 -> explore.network().moveToNextGroup(host);
+            case 17 ->
+                    explore.network()
+                            .cutLinks(
+                                    Set.of(
+                                            new NetworkFaults.Link(
+                                                    node.state().hosts().getFirst().id(), host)));
+            case 18 -> explore.network().healAndDiscard();
             case 0 -> explore.stepBack();
             case 1 ->
                     explore.hosts()
@@ -161,6 +170,7 @@ class SavedTreeTest {
                 node.isOutOfBounds(),
                 node.interventions(),
                 node.notes(),
+                node.completedRun(),
                 node.droppedBranchMessages());
     }
 

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.itf;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -45,7 +46,8 @@ public record ItfFile(
         Optional<String> networkName,
         Optional<String> recordedVerdict,
         List<Path> classPath,
-        List<TraceNote> notes) {
+        List<TraceNote> notes,
+        ListMultimap<Integer, String> interventionDirectives) {
 
     /// Reads a trace.
     ///
@@ -71,7 +73,8 @@ public record ItfFile(
                 optionalString(metadata, "verdict")
                         .map(recordedVerdict -> recordedVerdict + propertySuffix),
                 existingClassPath(metadata),
-                TraceNote.readNotes(metadata));
+                TraceNote.readNotes(metadata),
+                TraceInterventions.readDirectives(metadata));
     }
 
     private static List<Path> existingClassPath(JsonObject metadata) {

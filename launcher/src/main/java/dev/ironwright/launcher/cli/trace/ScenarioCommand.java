@@ -1,6 +1,10 @@
 package dev.ironwright.launcher.cli.trace;
 
+import com.google.gson.JsonObject;
+
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.ManualExecution;
+import dev.ironwright.invariants.itf.TraceInterventions;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.scenario.ReplayResult;
@@ -55,6 +59,8 @@ public final class ScenarioCommand implements Command {
                     OptionSpecs.formatOption(),
                     OptionSpecs.scenarioFileOption(
                             "writes the scenario and its continuation to a file"),
+                    TraceExport.saveAsOption(),
+                    TraceExport.hideOption(),
                     OutputFile.forceOption(),
                     OptionSpecs.valueOption(
                             "--trace",
@@ -71,6 +77,7 @@ public final class ScenarioCommand implements Command {
                         List.of(
                                 "scenario",
                                 "scenario duelling-proposers",
+                                "scenario my.scenario --save-as my.svg",
                                 "scenario my.scenario --goal ValueIsLearned",
                                 "scenario paxos --until 'acceptor0.promised == 2'"))
                 .addPositional(
@@ -86,6 +93,7 @@ public final class ScenarioCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var traceFile = TraceDestination.of(options);
         var scenarioFile = ScenarioFile.of(options);
+        var traceExport = TraceExport.of(options);
         traceFile.rejectStdoutConflict(options.outputFormat());
         if (options.positionalArgument(0).isEmpty()) {
             return listScenarios(options, console);
@@ -103,16 +111,17 @@ public final class ScenarioCommand implements Command {
                         scenarioChoice,
                         options,
                         traceFile.isStandardOutput() ? console.redirectedToErr() : console);
-        var trace =
-                runResult
-                        .completeTrace()
-                        .map(replayedTrace ->
-                                runResult
-                                        .loadedModel()
-                                        .toItfTrace(replayedTrace, "replayed", Optional.empty()))
-                        .map(json ->
-                                TraceNote.addToTrace(
-                                        json, TraceNote.notesOf(runResult.replayResult())));
+        var trace = runResult.toItfTrace();
+        var execution = runResult.manualExecution();
+        if (traceExport.isPresent() && execution.isPresent()) {
+            traceExport
+                    .get()
+                    .write(runResult.replayResult(), execution.get(), console.redirectedToErr());
+        } else if (traceExport.isPresent()) {
+            console.printErr(
+                    "No state is visible, so %s is unchanged."
+                            .formatted(traceExport.get().file().path()));
+        }
         var writtenTrace = traceFile.write(trace, console);
         boolean boundsUnchanged =
                 options.allValues("--set").isEmpty() && !options.hasOption("--network");
@@ -181,6 +190,26 @@ public final class ScenarioCommand implements Command {
                                             replayedTrace,
                                             Trace::then,
                                             (joinedTrace, _) -> joinedTrace));
+        }
+
+        Optional<ManualExecution> manualExecution() {
+            return completeTrace()
+                    .map(trace ->
+                            ManualExecution.of(
+                                    loadedModel.instance(), trace, replayResult.scenario()));
+        }
+
+        /// Returns the complete trace with its notes and faults, in the Informal Trace Format.
+        Optional<JsonObject> toItfTrace() {
+            return manualExecution()
+                    .map(execution -> {
+                        var json =
+                                loadedModel.toItfTrace(
+                                        execution.trace(), "replayed", Optional.empty());
+                        return TraceInterventions.addToTrace(
+                                TraceNote.addToTrace(json, TraceNote.notesOf(replayResult)),
+                                execution);
+                    });
         }
 
         Optional<Scenario> completeScenario() {

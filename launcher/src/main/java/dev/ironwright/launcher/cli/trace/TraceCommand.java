@@ -43,6 +43,7 @@ public final class TraceCommand implements Command {
                                         "--no-replay",
                                         "prints the trace without checking it against a model"),
                                 TraceExport.saveAsOption(),
+                                TraceExport.hideOption(),
                                 TraceExport.pictureOption(),
                                 TraceExport.historyOption(),
                                 OutputFile.forceOption()),

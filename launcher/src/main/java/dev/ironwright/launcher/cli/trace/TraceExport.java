@@ -1,7 +1,12 @@
 package dev.ironwright.launcher.cli.trace;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableSet;
+
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.diagram.ExportResult;
 import dev.ironwright.invariants.report.diagram.ExportableTrace;
@@ -10,12 +15,15 @@ import dev.ironwright.invariants.report.diagram.HistoryDiagram;
 import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.invariants.report.diagram.PictureDiagram;
 import dev.ironwright.invariants.report.diagram.PictureDrawing;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 
 import picocli.CommandLine.Model.OptionSpec;
@@ -26,19 +34,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/// Implements `trace --save-as`, which exports a trace in the format given by the file
-/// extension.
+/// Implements `--save-as`, which exports a trace in the format given by the file extension.
 ///
 /// @param pictureStateNumber the number of the state to draw, if `--picture` was given
+/// @param hiddenActions the names of the actions whose steps the diagram omits
 record TraceExport(
         OutputFile file,
         TraceExport.ExportContent exportContent,
-        Optional<Integer> pictureStateNumber) {
+        Optional<Integer> pictureStateNumber,
+        Set<String> hiddenActions) {
 
     private static final String SAVE_AS_OPTION = "--save-as";
     private static final String PICTURE_OPTION = "--picture";
     private static final String HISTORY_OPTION = "--history";
+    private static final String HIDE_OPTION = "--hide";
 
     /// The content to export: the whole trace, a picture of one state, or the client history.
     enum ExportContent {
@@ -70,6 +82,11 @@ record TraceExport(
                 "with --save-as: exports the model's picture of state N (.svg, .png, .pdf)");
     }
 
+    static OptionSpec hideOption() {
+        return OptionSpecs.valueOption(
+                HIDE_OPTION, "ACTION,...", "with --save-as: omits these actions from the diagram");
+    }
+
     static OptionSpec historyOption() {
         return OptionSpecs.flagOption(
                 HISTORY_OPTION,
@@ -82,6 +99,10 @@ record TraceExport(
             throw CommandFailure.usageError(
                     "%s cannot be combined with --no-replay".formatted(SAVE_AS_OPTION),
                     "Omit --no-replay.");
+        }
+        if (options.hasOption(HIDE_OPTION) && !options.hasOption(SAVE_AS_OPTION)) {
+            throw CommandFailure.usageError(
+                    "%s requires %s".formatted(HIDE_OPTION, SAVE_AS_OPTION), "Add --save-as FILE.");
         }
         return options.stringValue(SAVE_AS_OPTION).map(fileName -> of(fileName, options));
     }
@@ -110,11 +131,45 @@ record TraceExport(
         return new TraceExport(
                 OutputFile.of(SAVE_AS_OPTION, fileName, options),
                 exportContent,
-                pictureStateNumber);
+                pictureStateNumber,
+                ImmutableSet.copyOf(
+                        Splitter.on(',')
+                                .trimResults()
+                                .omitEmptyStrings()
+                                .split(String.join(",", options.allValues(HIDE_OPTION)))));
+    }
+
+    /// Exports a stored trace.
+    void write(ItfFile itfFile, Trace trace, Instance instance, Console console)
+            throws IOException {
+        write(() -> toExecution(itfFile, trace, instance), trace, instance, console);
+    }
+
+    /// Exports a replayed scenario, with its faults and refused packets.
+    void write(ReplayResult replayResult, ManualExecution execution, Console console)
+            throws IOException {
+        var scenario = replayResult.scenario();
+        write(
+                () ->
+                        ExportableTrace.of(
+                                        scenario.modelName() + " – " + scenario.title(),
+                                        List.of(),
+                                        execution.trace(),
+                                        execution.instance(),
+                                        OptionalInt.empty())
+                                .withFullSequence(SequenceDiagramBuilder.of(execution))
+                                .withNotes(TraceNote.notesOf(replayResult)),
+                execution.trace(),
+                execution.instance(),
+                console);
     }
 
     /// Writes the files, and prints a confirmation and any warnings.
-    void write(ItfFile itfFile, Trace trace, Instance instance, Console console)
+    private void write(
+            Supplier<ExportableTrace> traceSupplier,
+            Trace trace,
+            Instance instance,
+            Console console)
             throws IOException {
         var exportedFiles =
                 switch (exportContent) {
@@ -125,11 +180,24 @@ record TraceExport(
                             FileFormats.TRACE_FORMATS
                                     .findForFile(file.path())
                                     .orElseThrow()
-                                    .export(toExecution(itfFile, trace, instance));
+                                    .export(withoutHiddenActions(traceSupplier.get(), instance));
                 };
         file.writeAll(exportedFiles.contentsByFile(file.path()));
         console.print("Saved to " + exportedFiles.describeDestination(file.path()) + ".");
         console.printErr(exportedFiles.warnings());
+    }
+
+    private ExportableTrace withoutHiddenActions(
+            ExportableTrace exportableTrace, Instance instance) {
+        var actionNames = instance.model().actions().stream().map(ActionType::name).toList();
+        for (var actionName : hiddenActions) {
+            if (!actionNames.contains(actionName)) {
+                throw OptionException.invalidValue(
+                        HIDE_OPTION, actionName, "one of " + String.join(", ", actionNames));
+            }
+        }
+        return exportableTrace.withVisibleSequence(
+                exportableTrace.visibleSequence().withoutActions(hiddenActions));
     }
 
     private ExportResult exportHistory(Trace trace, Instance instance) {
@@ -188,6 +256,17 @@ record TraceExport(
                         itfFile.loopStartIndex()
                                 .map(OptionalInt::of)
                                 .orElseGet(OptionalInt::empty));
+        if (!itfFile.interventionDirectives().isEmpty()) {
+            execution =
+                    execution.withFullSequence(
+                            SequenceDiagramBuilder.of(
+                                            ManualExecution.of(
+                                                    instance,
+                                                    trace,
+                                                    itfFile.interventionDirectives(),
+                                                    OptionalInt.empty()))
+                                    .withLoopTo(execution.fullSequence().loopStartRow()));
+        }
         return execution
                 .withNotes(itfFile.notes())
                 .withVisibleSequence(

@@ -1,10 +1,11 @@
 package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.invariants.intervention.NetworkFaults;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -56,6 +57,11 @@ final class HostCard extends VBox {
         if (!statusLabels.isEmpty()) {
             var statusLabel = new Label(String.join(", ", statusLabels));
             statusLabel.getStyleClass().add("host-status");
+            card.host()
+                    .map(interventions.networkFaults()::groupIndexOf)
+                    .filter(groupIndex -> groupIndex >= 0)
+                    .ifPresent(groupIndex ->
+                            statusLabel.getStyleClass().add("group-" + groupIndex % 4));
             statusLabel.setMaxWidth(Double.MAX_VALUE);
             controlsBox.getChildren().add(statusLabel);
         }
@@ -98,6 +104,11 @@ final class HostCard extends VBox {
         card.host()
                 .filter(interventions.isolatedHosts()::contains)
                 .ifPresent(_ -> statusLabels.add("ISOLATED"));
+        card.host()
+                .map(interventions.networkFaults()::groupIndexOf)
+                .filter(groupIndex -> groupIndex >= 0)
+                .ifPresent(groupIndex ->
+                        statusLabels.add("GROUP " + NetworkFaults.groupName(groupIndex)));
         return statusLabels;
     }
 

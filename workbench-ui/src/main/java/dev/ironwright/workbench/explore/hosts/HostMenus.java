@@ -2,10 +2,10 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -13,6 +13,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /// Builds the menus of the host view, which list what a host or packet can do and why it cannot
@@ -69,13 +70,16 @@ record HostMenus(HostControls hostControls) {
                                                                         .equals(host)))));
                     }
                 });
+        // An action that refuses several packets is listed once, and only if it accepts none.
+        var listedTitles = new HashSet<String>();
+        enabledSteps(card).forEach(step -> listedTitles.add(step.title()));
         var disabledItems =
                 hostControls.actionList().unfilteredRows().stream()
                         .filter(ActionListRow.DisabledAction.class::isInstance)
                         .map(ActionListRow.DisabledAction.class::cast)
+                        .filter(it -> it.hostName().equals(card.name()))
                         .filter(it ->
-                                it.hostName().equals(card.name())
-                                        && it.rejectedPacketsText().isEmpty())
+                                it.rejectedPacketsText().isEmpty() || listedTitles.add(it.title()))
                         .map(it -> disabledItem(it.title() + ": " + it.disabledReason()))
                         .toList();
         return createMenu(List.of(controlItems, stepItems(enabledSteps(card)), disabledItems));

@@ -42,7 +42,7 @@ record HostViewContent(
     static HostViewContent of(AvailableSteps availableSteps) {
         var instance = availableSteps.instance();
         var state = availableSteps.position().state();
-        var packetsInFlight = availableSteps.packetsInFlight();
+        var packetsInFlight = availableSteps.packetsInFlightOrRefused();
         var packets =
                 packetsInFlight.stream()
                         .<Packet<?>>map(AvailableSteps.PendingPacket::packet)

@@ -71,8 +71,18 @@ final class PacketStack extends VBox {
         boolean isUndeliverable = pendingPacket.deliverySteps().isEmpty();
         var deliverButton =
                 new Button(
-                        label + " · " + pendingPacket.packet().source(),
-                        Icons.of(isUndeliverable ? Feather.CLOCK : Feather.MAIL));
+                        label
+                                + " · "
+                                + pendingPacket.packet().source()
+                                + (pendingPacket.statusText().isEmpty()
+                                        ? ""
+                                        : "\n" + pendingPacket.statusText()),
+                        Icons.of(
+                                !isUndeliverable
+                                        ? Feather.MAIL
+                                        : pendingPacket.statusText().isEmpty()
+                                                ? Feather.CLOCK
+                                                : Feather.SLASH));
         deliverButton.setMnemonicParsing(false);
         deliverButton.setMinWidth(0);
         deliverButton.setMaxWidth(Double.MAX_VALUE);

@@ -1,30 +1,25 @@
 package dev.ironwright.workbench.explore.scenario;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.Sets;
-
-import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.intervention.InterventionDirectives;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.protocols.At;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /// Builds the exploration tree of a scenario, including the comments that [ScenarioTreeWriter]
 /// adds. Runs model code.
 public final class ScenarioTreeReader {
+    private static final Pattern COMMAND_PATTERN = Pattern.compile("command (\\d{1,9}) (.+)");
+
     private final OpenedScenario openedScenario;
     private final ExplorationTree tree;
-    private final Set<ExplorationNode> addedNodes = new HashSet<>();
+
     private Optional<ExplorationNode> savedCurrentNode = Optional.empty();
 
     private ScenarioTreeReader(OpenedScenario openedScenario, ExplorationTree tree) {
@@ -44,22 +39,23 @@ public final class ScenarioTreeReader {
 
     /// Adds the states that an answer has unlocked to a tree. Runs no model code.
     public static void addUnlockedStates(OpenedScenario openedScenario, ExplorationTree tree) {
-        var reader = new ScenarioTreeReader(openedScenario, tree);
-        reader.addedNodes.addAll(tree.allNodes());
-        reader.addMainPath();
+        new ScenarioTreeReader(openedScenario, tree).addMainPath();
     }
 
     private List<ExplorationNode> addMainPath() {
-        return addPath(
-                openedScenario,
-                openedScenario.scenario().lines().stream()
-                        .takeWhile(line -> sharedStateCount(line).isEmpty())
-                        .toList());
+        return addPath(openedScenario, List.of());
     }
 
     private ExplorationTree readTree() {
         var lines = openedScenario.scenario().lines();
+        tree.currentNode()
+                .setInterventions(
+                        InterventionDirectives.parse(
+                                        InterventionDirectives.byStateIndex(lines).get(0),
+                                        tree.currentNode().state())
+                                .orElse(UserInterventions.NONE));
         var mainPath = addMainPath();
+        var previousPath = mainPath;
         var previousScenario = openedScenario.scenario();
         for (int i = 0;
                 i < lines.size() && openedScenario.replayResult().firstUnsolvedQuestion().isEmpty();
@@ -72,7 +68,11 @@ public final class ScenarioTreeReader {
                                 commonStateCount.get(),
                                 lines.subList(i + 1, lines.size()));
                 var replayedBranch = openedScenario.withScenario(previousScenario);
-                var nodes = addPath(replayedBranch, previousScenario.lines());
+                var nodes =
+                        addPath(
+                                replayedBranch,
+                                previousPath.stream().limit(commonStateCount.get()).toList());
+                previousPath = nodes;
                 replayedBranch
                         .replayResult()
                         .earlyStop()
@@ -90,15 +90,8 @@ public final class ScenarioTreeReader {
         return tree;
     }
 
-    private static Optional<String> parseDirective(ScenarioLine line) {
-        return line instanceof ScenarioLine.BlankOrComment(var _, var text)
-                        && text.startsWith(ScenarioTreeWriter.DIRECTIVE_PREFIX)
-                ? Optional.of(text.substring(ScenarioTreeWriter.DIRECTIVE_PREFIX.length()))
-                : Optional.empty();
-    }
-
     private static Optional<Integer> sharedStateCount(ScenarioLine line) {
-        return parseDirective(line)
+        return InterventionDirectives.directiveOf(line)
                 .filter(it -> it.matches("branch \\d{1,9}"))
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));
     }
@@ -136,51 +129,57 @@ public final class ScenarioTreeReader {
 
     /// Adds a replayed path to the exploration tree, and returns its nodes. Also restores the
     /// saved notes, selected state and injected faults along the path.
-    private List<ExplorationNode> addPath(OpenedScenario pathScenario, List<ScenarioLine> lines) {
+    ///
+    /// @param sharedNodes the first nodes of the path, which it shares with the previous one
+    private List<ExplorationNode> addPath(
+            OpenedScenario pathScenario, List<ExplorationNode> sharedNodes) {
         if (pathScenario.replayResult().trace().isEmpty()) {
             return List.of();
         }
-        var existingNodes = Set.copyOf(addedNodes);
-        var nodes =
-                tree.addTrace(
-                        pathScenario.replayResult().trace().get(),
-                        pathScenario.scenario().stepCountWithinBounds().orElse(Integer.MAX_VALUE));
+        var trace = pathScenario.replayResult().trace().get();
+        var directivesByState =
+                InterventionDirectives.byStateIndex(pathScenario.scenario().lines());
+        int inBoundsStepCount =
+                pathScenario.scenario().stepCountWithinBounds().orElse(Integer.MAX_VALUE);
+        var nodes = new ArrayList<>(sharedNodes.stream().limit(trace.length()).toList());
+        if (nodes.isEmpty()) {
+            nodes.add(
+                    tree.getOrCreateRoot(
+                            trace.initial(),
+                            InterventionDirectives.parse(directivesByState.get(0), trace.initial())
+                                    .orElse(UserInterventions.NONE)));
+        }
+        for (var transition : trace.transitions().subList(nodes.size() - 1, trace.length() - 1)) {
+            var parentNode = nodes.getLast();
+            nodes.add(
+                    parentNode.getOrCreateChild(
+                            transition,
+                            parentNode.depth() >= inBoundsStepCount,
+                            InterventionDirectives.parse(
+                                            directivesByState.get(nodes.size()), transition.after())
+                                    .orElseGet(() ->
+                                            parentNode
+                                                    .interventions()
+                                                    .afterStep(transition.step()))));
+        }
         pathScenario.annotatePath(nodes);
-        addedNodes.addAll(nodes);
-        var directivesByState = ArrayListMultimap.<Integer, String>create();
-        int stateIndex = 0;
-        for (var line : lines) {
-            stateIndex += line instanceof ScenarioLine.StepLine ? 1 : 0;
-            directivesByState.putAll(stateIndex, parseDirective(line).stream().toList());
-        }
-        for (var node : nodes) {
-            var nodeDirectives = new ArrayList<>(directivesByState.get(node.depth()));
-            if (nodeDirectives.remove("here")) {
-                savedCurrentNode = Optional.of(node);
-            }
-            if (!existingNodes.contains(node)) {
-                node.setInterventions(
-                        nodeDirectives.isEmpty()
-                                ? node.inheritedInterventions()
-                                : parseInterventions(nodeDirectives, node.state()));
-            }
-        }
+        nodes.forEach(node ->
+                directivesByState
+                        .get(node.depth())
+                        .forEach(directive -> applyDirective(directive, node)));
+        tree.moveTo(nodes.getLast());
+        tree.moveTo(nodes.getFirst());
         return nodes;
     }
 
-    private static UserInterventions parseInterventions(
-            List<String> directives, GlobalState state) {
-        var hosts =
-                state.hosts().stream()
-                        .map(At::id)
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
-        return new UserInterventions(
-                Sets.filter(hosts, host -> directives.contains("stopped " + host)),
-                Sets.filter(hosts, host -> directives.contains("isolated " + host)),
-                Sets.filter(
-                        new LinkedHashSet<>(state.network()),
-                        packet ->
-                                directives.contains(
-                                        "dropped " + ScenarioTreeWriter.packetText(packet))));
+    private void applyDirective(String directive, ExplorationNode node) {
+        var commandMatcher = COMMAND_PATTERN.matcher(directive);
+        if (directive.equals("here")) {
+            savedCurrentNode = Optional.of(node);
+        } else if (commandMatcher.matches()) {
+            node.setCompletedRun(
+                    new ExplorationNode.CommandRun(
+                            commandMatcher.group(2), Integer.parseInt(commandMatcher.group(1))));
+        }
     }
 }

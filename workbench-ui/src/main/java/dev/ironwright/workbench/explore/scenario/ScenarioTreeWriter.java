@@ -2,11 +2,10 @@ package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.intervention.InterventionDirectives;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 
@@ -27,12 +26,13 @@ import java.util.stream.Stream;
 ///
 /// | line | meaning |
 /// |---|---|
-/// | `#@ stopped HOST`, `#@ isolated HOST`, `#@ dropped PACKET`, `#@ none` | the interventions from this state on |
+/// | `#@ stopped HOST` and so on | the interventions; see [InterventionDirectives] |
+/// | `#@ command N TITLE` | the last N steps were taken by one command |
 /// | `#@ here` | the current state |
 /// | `#@ branch N` | starts a path that shares its first N states with the previous one |
 /// | `#> LINE` | a line of that path |
 public final class ScenarioTreeWriter {
-    static final String DIRECTIVE_PREFIX = "#@ ";
+
     static final String BRANCH_LINE_PREFIX = "#>";
 
     private final ExplorationSession session;
@@ -61,6 +61,11 @@ public final class ScenarioTreeWriter {
             }
             var directives = interventionDirectives(node);
             isSinglePath &= directives.isEmpty() && mainPathNodes.contains(node);
+            node.completedRun()
+                    .ifPresent(run ->
+                            directives.add(
+                                    directiveLine(
+                                            "command " + run.stepCount() + " " + run.title())));
             annotationsByNode.put(
                     node,
                     Stream.concat(node.annotations().stream(), directives.stream())
@@ -76,34 +81,16 @@ public final class ScenarioTreeWriter {
     }
 
     private static List<ScenarioLine> interventionDirectives(ExplorationNode node) {
-        var nodeInterventions = node.interventions();
         var lines = new ArrayList<ScenarioLine>();
-        if (!nodeInterventions.equals(node.inheritedInterventions())) {
-            nodeInterventions
-                    .stoppedHosts()
-                    .forEach(host -> lines.add(directiveLine("stopped " + host)));
-            nodeInterventions
-                    .isolatedHosts()
-                    .forEach(host -> lines.add(directiveLine("isolated " + host)));
-            nodeInterventions
-                    .droppedPackets()
-                    .forEach(packet -> lines.add(directiveLine("dropped " + packetText(packet))));
-            if (lines.isEmpty()) {
-                lines.add(directiveLine("none"));
-            }
+        if (!node.interventions().equals(node.inheritedInterventions())) {
+            InterventionDirectives.format(node.interventions())
+                    .forEach(directive -> lines.add(directiveLine(directive)));
         }
         return lines;
     }
 
-    static String packetText(Packet<?> packet) {
-        return "%s -> %s %s"
-                .formatted(packet.source(), packet.destination(), ValueText.of(packet.message()))
-                .replaceAll("\\R|\\s", " ")
-                .strip();
-    }
-
     private static ScenarioLine directiveLine(String text) {
-        return new ScenarioLine.BlankOrComment(0, DIRECTIVE_PREFIX + text);
+        return new ScenarioLine.BlankOrComment(0, InterventionDirectives.PREFIX + text);
     }
 
     /// Builds the scenario. Runs model code.

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
@@ -33,8 +34,12 @@ public final class AvailableSteps {
     ///
     /// @param deliverySteps the offered steps that receive it and have an effect
     /// @param blockReason why there is no delivery, or an empty string
+    /// @param statusText the model's refusal, `arrived`, or an empty string
     public record PendingPacket(
-            Packet<?> packet, List<EnabledStep> deliverySteps, String blockReason) {}
+            Packet<?> packet,
+            List<EnabledStep> deliverySteps,
+            String blockReason,
+            String statusText) {}
 
     public AvailableSteps(ExploredModel exploredModel, ExplorationPosition position) {
         this.exploredModel = exploredModel;
@@ -178,10 +183,66 @@ public final class AvailableSteps {
                                 .orElse(packet.destination() + " does not act on it now");
                 pendingPackets.add(
                         new PendingPacket(
-                                packet, deliverySteps, deliverySteps.isEmpty() ? reason : ""));
+                                packet,
+                                deliverySteps,
+                                deliverySteps.isEmpty() ? reason : "",
+                                position.interventions().arrivedPackets().contains(packet)
+                                        ? "arrived"
+                                        : ""));
             }
         }
         return pendingPackets;
+    }
+
+    /// Returns the packets in flight or behind a fault, followed by the refused ones, newest
+    /// first. Slower than [#packetsInFlight], because it evaluates the disabled actions.
+    public List<PendingPacket> packetsInFlightOrRefused() {
+        var refusalsByPacket = exploredModel.findRefusals(position.state(), position.outOfBounds());
+        var pendingByPacket = new LinkedHashMap<Packet<?>, PendingPacket>();
+        packetsInFlight().forEach(it -> pendingByPacket.put(it.packet(), it));
+        var interventions = position.interventions();
+        for (var packet : packetsBehindNetworkFaults()) {
+            pendingByPacket.putIfAbsent(
+                    packet,
+                    new PendingPacket(
+                            packet,
+                            List.of(),
+                            interventions.blockReason(packet).orElseThrow(),
+                            ""));
+        }
+        for (var packet : position.unreceivedPackets().reversed()) {
+            var refusal = refusalsByPacket.get(packet);
+            if (refusal != null
+                    && interventions.blockReason(packet).isEmpty()
+                    && !interventions.stoppedHosts().contains(packet.destination())
+                    && (pendingByPacket.containsKey(packet) || !refusal.waitsInInbox())) {
+                pendingByPacket.putLast(
+                        packet,
+                        new PendingPacket(
+                                packet, List.of(), refusal.describe(), refusal.describe()));
+            }
+        }
+        return List.copyOf(pendingByPacket.values());
+    }
+
+    /// Returns the unreceived packets that wait behind an isolation, partition or cut link.
+    public List<Packet<?>> packetsBehindNetworkFaults() {
+        var interventions = position.interventions();
+        return position.unreceivedPackets().stream()
+                .filter(packet -> !interventions.droppedPackets().contains(packet))
+                .filter(packet -> interventions.blockReason(packet).isPresent())
+                .toList();
+    }
+
+    /// Returns the deliverable packets that only a manual action receives.
+    public List<Packet<?>> packetsAwaitingManualAction() {
+        return packetsInFlight().stream()
+                .filter(it -> !it.deliverySteps().isEmpty())
+                .filter(it ->
+                        it.deliverySteps().stream()
+                                .allMatch(step -> step.trigger() != Trigger.AUTOMATIC))
+                .<Packet<?>>map(PendingPacket::packet)
+                .toList();
     }
 
     /// Returns the model's own step that drops a packet, if there is one.

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.Inboxes;
+import dev.ironwright.invariants.intervention.PacketRefusal;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;
@@ -74,10 +74,7 @@ public record EnabledStep(Trace.Transition transition, boolean outOfBounds) {
 
     /// Returns true if the step receives the packet, or reads an inbox that contains it.
     boolean readsPacket(Packet<?> packet, Instance instance) {
-        return transition.step() instanceof Step.Taken step
-                && packet.destination().equals(step.host())
-                && (step.received().filter(packet::equals).isPresent()
-                        || Inboxes.actionReadsMessage(instance, step.action(), packet.message()));
+        return PacketRefusal.readsPacket(instance, transition.step(), packet);
     }
 
     /// Returns true if the step changes more than the ghost variables.

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.explore.steps;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 

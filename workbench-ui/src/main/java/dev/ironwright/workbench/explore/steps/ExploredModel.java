@@ -1,14 +1,17 @@
 package dev.ironwright.workbench.explore.steps;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.MapMaker;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.PacketRefusal;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.scenario.BoundLifter;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.services.BackendServices;
@@ -16,6 +19,7 @@ import dev.ironwright.workbench.services.InteractiveExplorer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,6 +35,10 @@ public final class ExploredModel {
     private final InteractiveExplorer boundedExploration;
     private final Supplier<Instance> enlargedInstance;
     private final Supplier<InteractiveExplorer> enlargedExploration;
+
+    /// Keyed by the identity of a visited state, which also determines its bounds.
+    private final Map<GlobalState, Map<Packet<?>, PacketRefusal>> refusalsByState =
+            new MapMaker().weakKeys().makeMap();
 
     public ExploredModel(
             BackendServices.ExplorerFactory explorationFactory,
@@ -77,6 +85,25 @@ public final class ExploredModel {
                     .forEach(it -> enabledSteps.add(new EnabledStep(it, true)));
         }
         return enabledSteps;
+    }
+
+    /// Returns the packets of a state that their destinations refuse, with the model's reasons.
+    public Map<Packet<?>, PacketRefusal> findRefusals(GlobalState state, boolean outOfBounds) {
+        return refusalsByState.computeIfAbsent(
+                state,
+                _ -> {
+                    try {
+                        return PacketRefusal.findAll(
+                                instance(outOfBounds),
+                                state,
+                                enabledSteps(state, outOfBounds).stream()
+                                        .map(EnabledStep::transition)
+                                        .toList(),
+                                exploration(outOfBounds).disabledActions(state));
+                    } catch (MistakeException _) {
+                        return Map.of(); // The list of actions reports the error.
+                    }
+                });
     }
 
     /// Returns the successors of a state under enlarged bounds, or an empty list if the model

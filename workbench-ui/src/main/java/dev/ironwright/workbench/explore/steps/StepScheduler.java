@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -28,11 +29,16 @@ public interface StepScheduler {
     /// A step of a run, and the result of the claims after it.
     record CheckedStep(EnabledStep enabledStep, ClaimResults claimResults) {}
 
+    /// The steps of a run.
+    ///
+    /// @param finalSteps what is available after the run, if the scheduler has ended it
+    record RunResult(List<CheckedStep> takenSteps, Optional<AvailableSteps> finalSteps) {}
+
     /// Returns the next step, or empty to end the run.
     Optional<EnabledStep> chooseNextStep(AvailableSteps availableSteps);
 
     /// Takes steps until there is no next one, a claim is violated or the run is stopped.
-    default List<CheckedStep> run(AvailableSteps initialSteps, Control jobControl) {
+    default RunResult run(AvailableSteps initialSteps, Control jobControl) {
         var takenSteps = new ArrayList<CheckedStep>();
         var availableSteps = initialSteps;
         for (var nextStep = chooseNextStep(availableSteps);
@@ -44,15 +50,16 @@ public interface StepScheduler {
             if (!takenSteps.getLast().claimResults().violations().isEmpty()
                     || takenSteps.size() == MAX_STEPS_PER_RUN
                     || jobControl.stopped()) {
-                break;
+                return new RunResult(takenSteps, Optional.empty());
             }
             try {
                 availableSteps = availableSteps.afterStep(nextStep.get());
             } catch (MistakeException _) {
-                break; // The error is reported when the user arrives in this state.
+                // The error is reported when the user arrives in this state.
+                return new RunResult(takenSteps, Optional.empty());
             }
         }
-        return takenSteps;
+        return new RunResult(takenSteps, Optional.of(availableSteps));
     }
 
     /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending. It
@@ -91,10 +98,17 @@ public interface StepScheduler {
 
     /// Delivers the packets that are in flight at the start, but not those sent in response.
     static StepScheduler deliveringAllPackets(AvailableSteps initialSteps) {
+        return deliveringPackets(initialSteps, _ -> true);
+    }
+
+    /// Like [#deliveringAllPackets], for the packets that match.
+    static StepScheduler deliveringPackets(
+            AvailableSteps initialSteps, Predicate<Packet<?>> shouldDeliver) {
         var packetsToDeliver = new ArrayList<Packet<?>>();
         for (var pendingPacket : initialSteps.packetsInFlight()) {
             initialSteps.position().state().network().stream()
                     .filter(pendingPacket.packet()::equals)
+                    .filter(shouldDeliver)
                     .forEach(packetsToDeliver::add);
         }
         return availableSteps -> {

@@ -2,18 +2,23 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.FaultEvent;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// A node in the tree of interactively visited states. A state reached by two paths has two
-/// nodes.
+/// A node in the tree of interactively visited states. A state has several nodes if it is reached
+/// by several paths, or continued with different interventions.
 public final class ExplorationNode {
+
+    /// A command that took several steps.
+    public record CommandRun(String title, int stepCount) {}
 
     private final Optional<ExplorationNode> parent;
     private final Optional<Trace.Transition> incomingTransition;
@@ -21,6 +26,8 @@ public final class ExplorationNode {
     private final int depth;
     private final boolean outOfBounds;
     private UserInterventions interventions;
+    private Optional<CommandRun> completedRun = Optional.empty();
+    private List<String> roleChanges = List.of();
     private final List<ExplorationNode> children = new ArrayList<>();
     private final List<ScenarioLine> annotations = new ArrayList<>();
     private final List<String> droppedBranchMessages = new ArrayList<>();
@@ -80,6 +87,60 @@ public final class ExplorationNode {
         return parent.flatMap(parentNode ->
                         incomingTransition.map(it -> parentNode.interventions.afterStep(it.step())))
                 .orElse(UserInterventions.NONE);
+    }
+
+    /// Returns the faults that start or end in this state.
+    public List<FaultEvent> faultEvents() {
+        return FaultEvent.between(
+                parent.map(ExplorationNode::interventions).orElse(UserInterventions.NONE),
+                incomingTransition.map(Trace.Transition::step),
+                interventions);
+    }
+
+    /// Returns the command whose last step led here, if it took several steps.
+    public Optional<CommandRun> completedRun() {
+        return completedRun;
+    }
+
+    public void setCompletedRun(CommandRun commandRun) {
+        completedRun = Optional.of(commandRun);
+    }
+
+    /// Describes the changes of role in the step that led here, once its diagram has been built.
+    public List<String> roleChanges() {
+        return roleChanges;
+    }
+
+    public void setRoleChanges(List<String> descriptions) {
+        roleChanges = List.copyOf(descriptions);
+    }
+
+    /// Returns the goals that hold here, but in no earlier state of the path.
+    public List<String> firstReachedGoals() {
+        var goals = new ArrayList<>(claimResults.map(ClaimResults::reachedGoals).orElse(List.of()));
+        for (var node = parent; node.isPresent() && !goals.isEmpty(); node = node.get().parent) {
+            node.get().claimResults.ifPresent(it -> goals.removeAll(it.reachedGoals()));
+        }
+        return goals;
+    }
+
+    /// Returns the goals that the last step or command has reached for the first time.
+    public List<String> goalsReachedByLastCommand() {
+        return pathFromRoot().reversed().stream()
+                .limit(completedRun.map(CommandRun::stepCount).orElse(1))
+                .flatMap(node -> node.firstReachedGoals().stream())
+                .sorted()
+                .toList();
+    }
+
+    /// Returns a node for the same step and state, which is not yet part of the tree.
+    ExplorationNode copyWithInterventions(UserInterventions newInterventions) {
+        var copiedNode = new ExplorationNode(parent, incomingTransition, state, outOfBounds);
+        copiedNode.interventions = newInterventions;
+        copiedNode.claimResults = claimResults;
+        copiedNode.completedRun = completedRun;
+        copiedNode.roleChanges = roleChanges;
+        return copiedNode;
     }
 
     /// Returns the children, in the order of their first visit.
@@ -142,19 +203,35 @@ public final class ExplorationNode {
         annotations.removeIf(ScenarioLine.NoteLine.class::isInstance);
     }
 
-    /// Returns the child reached by a step, creating it if necessary.
+    /// Returns a child that is reached by a step, preferably the last visited one. Creates it if
+    /// necessary.
     ExplorationNode getOrCreateChild(Trace.Transition step, boolean leavesBounds) {
-        var existingChild = children.stream().filter(child -> child.isReachedBy(step)).findFirst();
-        return existingChild.orElseGet(() -> {
-            var newChild =
-                    new ExplorationNode(
-                            Optional.of(this),
-                            Optional.of(step),
-                            step.after(),
-                            outOfBounds || leavesBounds);
-            children.add(newChild);
-            return newChild;
-        });
+        return Stream.concat(lastVisitedChild.stream(), children.stream())
+                .filter(child -> child.isReachedBy(step))
+                .findFirst()
+                .orElseGet(() ->
+                        getOrCreateChild(step, leavesBounds, interventions.afterStep(step.step())));
+    }
+
+    /// Returns the child that is reached by a step and has these interventions. Creates it if
+    /// necessary.
+    public ExplorationNode getOrCreateChild(
+            Trace.Transition step, boolean leavesBounds, UserInterventions childInterventions) {
+        return children.stream()
+                .filter(child ->
+                        child.isReachedBy(step) && child.interventions.equals(childInterventions))
+                .findFirst()
+                .orElseGet(() -> {
+                    var newChild =
+                            new ExplorationNode(
+                                    Optional.of(this),
+                                    Optional.of(step),
+                                    step.after(),
+                                    outOfBounds || leavesBounds);
+                    newChild.interventions = childInterventions;
+                    children.add(newChild);
+                    return newChild;
+                });
     }
 
     /// Removes a child with its subtree, and returns its former index.

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -23,6 +24,18 @@ public record ExplorationSession(
     /// Evaluates the claims in a visited state. Runs model code.
     public ClaimResults evaluateClaims(ExplorationNode node) {
         return exploredModel.exploration(node.isOutOfBounds()).evaluateClaims(node.lastStepTrace());
+    }
+
+    /// Returns a path with its interventions as they are now. Runs no model code.
+    public ManualExecution executionOf(List<ExplorationNode> pathNodes) {
+        return new ManualExecution(
+                configuredModel.instance(),
+                pathNodes.getLast().traceFromRoot(),
+                pathNodes.stream().map(ExplorationNode::interventions).toList(),
+                stateIndex ->
+                        exploredModel.findRefusals(
+                                pathNodes.get(stateIndex).state(),
+                                pathNodes.get(stateIndex).isOutOfBounds()));
     }
 
     /// Returns the subject of a search from the current state, with the bounds that apply there.

@@ -2,12 +2,15 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The tree of interactively visited states, and the current position in it. Stepping back and
 /// taking a different step creates a branch. Only the user removes nodes, and removal can be
@@ -62,8 +65,71 @@ public final class ExplorationTree {
     }
 
     public void takeStep(EnabledStep enabledStep) {
-        moveTo(currentNode.getOrCreateChild(enabledStep.transition(), enabledStep.outOfBounds()));
-        currentNode.setInterventions(currentNode.inheritedInterventions());
+        takeStep(enabledStep, UnaryOperator.identity());
+    }
+
+    /// Takes a step, and changes the interventions in the state that it leads to.
+    public void takeStep(
+            EnabledStep enabledStep, UnaryOperator<UserInterventions> interventionUpdate) {
+        var transition = enabledStep.transition();
+        moveTo(
+                currentNode.getOrCreateChild(
+                        transition,
+                        enabledStep.outOfBounds(),
+                        interventionUpdate.apply(
+                                currentNode.interventions().afterStep(transition.step()))));
+    }
+
+    /// Changes the interventions from the current state on. If steps have been taken from it, they
+    /// keep their interventions, and the current state moves to a new branch.
+    ///
+    /// @return empty if an existing branch has these interventions, and is now the current one
+    public Optional<ExplorationHistory.UndoableEdit> changeInterventions(
+            UserInterventions newInterventions) {
+        var siblingNodes = currentNode.parent().map(ExplorationNode::children).orElse(roots);
+        var existingNode =
+                siblingNodes.stream()
+                        .filter(node ->
+                                node.incomingTransition().equals(currentNode.incomingTransition()))
+                        .filter(node -> node.state().equals(currentNode.state()))
+                        .filter(node -> node.interventions().equals(newInterventions))
+                        .findFirst();
+        if (existingNode.isPresent()) {
+            moveTo(existingNode.get());
+            return Optional.empty();
+        }
+        ExplorationHistory.UndoableEdit edit =
+                currentNode.children().isEmpty()
+                        ? new ExplorationHistory.InterventionEdit(
+                                currentNode, currentNode.interventions(), newInterventions)
+                        : new BranchCreation(
+                                this, currentNode.copyWithInterventions(newInterventions));
+        edit.redo();
+        return Optional.of(edit);
+    }
+
+    /// The addition of a node that differs from an existing one only in its interventions.
+    private record BranchCreation(ExplorationTree tree, ExplorationNode branchRoot)
+            implements ExplorationHistory.UndoableEdit {
+        @Override
+        public void undo() {
+            branchRoot
+                    .parent()
+                    .ifPresentOrElse(
+                            parent -> parent.removeChild(branchRoot),
+                            () -> tree.roots.remove(branchRoot));
+        }
+
+        @Override
+        public void redo() {
+            branchRoot
+                    .parent()
+                    .ifPresentOrElse(
+                            parent ->
+                                    parent.restoreChild(parent.children().size(), branchRoot, true),
+                            () -> tree.roots.add(branchRoot));
+            tree.moveTo(branchRoot);
+        }
     }
 
     /// Returns true if every state of the trace has been visited.
@@ -125,29 +191,36 @@ public final class ExplorationTree {
     /// Moves to an initial state, adding it as a root if necessary.
     public void moveToRoot(GlobalState initialState) {
         moveTo(
-                roots.stream()
+                Stream.concat(Stream.of(currentNode.pathFromRoot().getFirst()), roots.stream())
                         .filter(root -> root.state().equals(initialState))
                         .findFirst()
-                        .orElseGet(() -> {
-                            var root = ExplorationNode.root(initialState);
-                            roots.add(root);
-                            return root;
-                        }));
+                        .orElseGet(() -> getOrCreateRoot(initialState, UserInterventions.NONE)));
+    }
+
+    /// Returns the root with this state and these interventions. Creates it if necessary.
+    public ExplorationNode getOrCreateRoot(
+            GlobalState initialState, UserInterventions interventions) {
+        return roots.stream()
+                .filter(root ->
+                        root.state().equals(initialState)
+                                && root.interventions().equals(interventions))
+                .findFirst()
+                .orElseGet(() -> {
+                    var root = ExplorationNode.root(initialState);
+                    root.setInterventions(interventions);
+                    roots.add(root);
+                    return root;
+                });
     }
 
     /// Adds a trace to the tree, moves to its start and returns its nodes.
     public List<ExplorationNode> addTrace(Trace trace) {
-        return addTrace(trace, Integer.MAX_VALUE);
-    }
-
-    /// Like [#addTrace(Trace)], for a trace that leaves the checked bounds after some steps.
-    public List<ExplorationNode> addTrace(Trace trace, int inBoundsStepCount) {
         moveToRoot(trace.initial());
         var nodes = new ArrayList<ExplorationNode>();
         var node = currentNode;
         nodes.add(node);
         for (var step : trace.transitions()) {
-            node = node.getOrCreateChild(step, node.depth() >= inBoundsStepCount);
+            node = node.getOrCreateChild(step, false);
             nodes.add(node);
         }
         node.markPathAsLastVisited();

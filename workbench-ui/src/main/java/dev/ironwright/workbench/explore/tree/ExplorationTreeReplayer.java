@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.explore.tree;
 
-import com.google.common.collect.Sets;
-
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace.Transition;
+import dev.ironwright.invariants.intervention.InterventionDirectives;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
@@ -12,7 +12,6 @@ import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
-import dev.ironwright.workbench.explore.steps.UserInterventions;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Replays an exploration tree against an edited model, recording why any step is no longer
@@ -46,9 +44,15 @@ public final class ExplorationTreeReplayer {
         var newTree =
                 new ExplorationTree(
                         closestState(oldTree.roots().getFirst().state(), initialStates));
+        newTree.currentNode()
+                .setInterventions(
+                        adaptInterventions(
+                                oldTree.roots().getFirst(), newTree.currentNode().state()));
         for (var root : oldTree.roots()) {
-            newTree.moveToRoot(closestState(root.state(), initialStates));
-            replaySubtree(root, newTree.currentNode());
+            var initialState = closestState(root.state(), initialStates);
+            replaySubtree(
+                    root,
+                    newTree.getOrCreateRoot(initialState, adaptInterventions(root, initialState)));
         }
         var replayedAncestors =
                 oldTree.currentNode().pathFromRoot().reversed().stream().map(newNodeByOld::get);
@@ -63,16 +67,7 @@ public final class ExplorationTreeReplayer {
     private void replaySubtree(ExplorationNode oldNode, ExplorationNode newNode) {
         newNodeByOld.put(oldNode, newNode);
         oldNode.annotations().forEach(newNode::addAnnotation);
-        var interventions = oldNode.interventions();
-        var hosts = Set.copyOf(newInstance.hosts());
-        var droppedPackets = interventions.droppedPackets().stream().map(ValueTrees::of).toList();
-        newNode.setInterventions(
-                new UserInterventions(
-                        Sets.intersection(interventions.stoppedHosts(), hosts),
-                        Sets.intersection(interventions.isolatedHosts(), hosts),
-                        Sets.filter(
-                                Set.copyOf(newNode.state().network()),
-                                packet -> droppedPackets.contains(ValueTrees.of(packet)))));
+        oldNode.completedRun().ifPresent(newNode::setCompletedRun);
         for (var child : oldNode.children()) {
             var step = child.incomingTransition().orElseThrow();
             var event = TraceEvent.of(step.step(), oldInstance);
@@ -91,9 +86,20 @@ public final class ExplorationTreeReplayer {
                     it ->
                             replaySubtree(
                                     child,
-                                    newNode.getOrCreateChild(it.transition(), it.outOfBounds())),
+                                    newNode.getOrCreateChild(
+                                            it.transition(),
+                                            it.outOfBounds(),
+                                            adaptInterventions(child, it.transition().after()))),
                     () -> newNode.addDroppedBranch(describeDroppedBranch(event, newNode, child)));
         }
+    }
+
+    /// Returns a node's interventions for the hosts and packets of a state of the edited model.
+    private static UserInterventions adaptInterventions(
+            ExplorationNode oldNode, GlobalState newState) {
+        return InterventionDirectives.parse(
+                        InterventionDirectives.format(oldNode.interventions()), newState)
+                .orElseThrow();
     }
 
     /// Returns true if two steps have the same host, action, arguments and received packet.

@@ -38,6 +38,14 @@ public abstract class AbstractTraceSelection implements TraceSelection {
 
     private final ObservableSet<String> hiddenHosts = FXCollections.observableSet(new TreeSet<>());
 
+    private final ObservableSet<String> hiddenActions =
+            FXCollections.observableSet(new TreeSet<>());
+
+    @Override
+    public ObservableSet<String> hiddenActions() {
+        return hiddenActions;
+    }
+
     @Override
     public ObservableSet<String> hiddenHosts() {
         return hiddenHosts;

@@ -39,7 +39,12 @@ public final class SpecificationLane {
             }
         }
         return new SequenceDiagram(
-                lanes, diagram.rows(), diagram.arrows(), rows, diagram.loopStartRow());
+                lanes,
+                diagram.rows(),
+                diagram.arrows(),
+                rows,
+                diagram.loopStartRow(),
+                diagram.events());
     }
 
     /// Returns the card of the abstract state at this index. The last state also gets cards

@@ -24,6 +24,9 @@ public interface TraceSelection {
     /// The names of the hosts that the diagram omits. They stay hidden when the trace changes.
     ObservableSet<String> hiddenHosts();
 
+    /// The names of the actions whose steps the diagram omits.
+    ObservableSet<String> hiddenActions();
+
     /// The collapsed runs of repeated steps.
     ReadOnlyObjectProperty<List<RepeatedSteps>> collapsedRunsProperty();
 

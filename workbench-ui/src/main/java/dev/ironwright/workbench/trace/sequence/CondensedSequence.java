@@ -29,8 +29,9 @@ public final class CondensedSequence {
                         traceSelection.hiddenHosts(),
                         traceSelection.collapsedRunsProperty().get());
         boolean showsLastStep = visibleSequence.rowOfStep(fullSequence.rows().size() - 1) >= 0;
-        return visibleSequence.withEndsInError(
-                traceSelection.endsInFailureProperty().get() && showsLastStep);
+        return visibleSequence
+                .withEndsInError(traceSelection.endsInFailureProperty().get() && showsLastStep)
+                .withoutActions(traceSelection.hiddenActions());
     }
 
     /// @param hiddenHosts the names of lanes
@@ -143,7 +144,12 @@ public final class CondensedSequence {
                             visibleRows,
                             visibleArrows(),
                             specificationRows(),
-                            loopStartRow),
+                            loopStartRow,
+                            fullSequence
+                                    .events()
+                                    .renumbered(
+                                            this::rowEndingAtStep,
+                                            laneIndex -> visibleLaneIndexes[laneIndex])),
                     stepIndexByRow.build(),
                     false);
         }
@@ -155,13 +161,9 @@ public final class CondensedSequence {
                                     && visibleLaneIndexes[it.receiverLane()] >= 0)
                     .filter(it -> !isInsideCollapsedRun(it))
                     .map(it ->
-                            new Arrow(
-                                    it.label(),
-                                    visibleLaneIndexes[it.senderLane()],
-                                    rowIndexByStep[it.sendRow()],
-                                    visibleLaneIndexes[it.receiverLane()],
-                                    rowIndexByStep[it.endRow()],
-                                    it.outcome()))
+                            it.renumbered(
+                                    stepIndex -> rowIndexByStep[stepIndex],
+                                    laneIndex -> visibleLaneIndexes[laneIndex]))
                     .toList();
         }
 
@@ -173,8 +175,7 @@ public final class CondensedSequence {
                     .anyMatch(it ->
                             it.contains(arrow.sendRow())
                                     && (it.contains(arrow.endRow())
-                                            || arrow.outcome()
-                                                    == SequenceDiagram.PacketOutcome.PENDING));
+                                            || arrow.outcome().hasNoEndStep()));
         }
 
         private List<DiagramRow> specificationRows() {
@@ -188,6 +189,13 @@ public final class CondensedSequence {
                                     visibleLaneIndexes[row.laneIndex()],
                                     row.title()))
                     .toList();
+        }
+
+        /// Returns the last row that does not come after a step.
+        private int rowEndingAtStep(int stepIndex) {
+            return stepIndex == fullSequence.rows().size()
+                    ? visibleRows.size()
+                    : Math.max(0, rowIndexByStep[stepIndex + 1] - 1);
         }
 
         private boolean isStepShown(int stepIndex) {

@@ -2,6 +2,9 @@ package dev.ironwright.workbench.trace.sequence;
 
 import atlantafx.base.theme.Styles;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multisets;
+
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
 import dev.ironwright.workbench.controls.Buttons;
@@ -10,7 +13,9 @@ import dev.ironwright.workbench.theme.Icons;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableSet;
 import javafx.collections.SetChangeListener;
+import javafx.scene.Node;
 import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -18,15 +23,22 @@ import javafx.scene.control.SeparatorMenuItem;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/// A menu that shows or hides individual hosts in a sequence diagram.
-final class HostVisibilityMenu extends MenuButton {
+/// A menu that shows or hides individual hosts and actions in a sequence diagram.
+public final class HostVisibilityMenu extends MenuButton {
 
     private final ObservableSet<String> hiddenHosts;
+    private final ObservableSet<String> hiddenActions;
+    private final Menu actionsMenu = new Menu("Actions");
 
     HostVisibilityMenu(
-            ObservableValue<SequenceDiagram> sequence, ObservableSet<String> hiddenHosts) {
+            ObservableValue<SequenceDiagram> sequence,
+            ObservableSet<String> hiddenHosts,
+            ObservableSet<String> hiddenActions) {
         this.hiddenHosts = hiddenHosts;
+        this.hiddenActions = hiddenActions;
         setId("shown-hosts");
         getStyleClass()
                 .addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow", "icon-menu");
@@ -35,33 +47,76 @@ final class HostVisibilityMenu extends MenuButton {
         var lanes = sequence.map(SequenceDiagram::lanes);
         lanes.subscribe(this::rebuildItems);
         hiddenHosts.addListener((SetChangeListener<String>) _ -> rebuildItems(lanes.getValue()));
+        hiddenActions.addListener((SetChangeListener<String>) _ -> rebuildItems(lanes.getValue()));
+        setOnShowing(_ -> fillActionsMenu(sequence.getValue()));
+    }
+
+    /// Opens the menu among a diagram's buttons, and gives it the focus.
+    public static void openIn(Node diagramButtons) {
+        if (diagramButtons.lookup("#shown-hosts") instanceof HostVisibilityMenu menu) {
+            menu.requestFocus();
+            menu.show();
+        }
+    }
+
+    /// Lists the actions of the diagram, the most frequent first.
+    private void fillActionsMenu(SequenceDiagram sequence) {
+        var actionNames =
+                sequence.rows().stream()
+                        .flatMap(row -> row.actionName().stream())
+                        .collect(ImmutableMultiset.toImmutableMultiset());
+        actionsMenu
+                .getItems()
+                .setAll(
+                        Multisets.copyHighestCountFirst(actionNames).entrySet().stream()
+                                .map(entry ->
+                                        createItem(
+                                                "%s (%,d)"
+                                                        .formatted(
+                                                                entry.getElement(),
+                                                                entry.getCount()),
+                                                entry.getElement(),
+                                                hiddenActions))
+                                .toList());
+        actionsMenu.setDisable(actionNames.isEmpty());
     }
 
     private void rebuildItems(List<Lane> lanes) {
-        var hiddenLaneNames = lanes.stream().map(Lane::name).filter(hiddenHosts::contains).toList();
-        setGraphic(Icons.of(hiddenLaneNames.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
+        var hiddenNames =
+                Stream.concat(
+                                lanes.stream().map(Lane::name).filter(hiddenHosts::contains),
+                                hiddenActions.stream())
+                        .toList();
+        setGraphic(Icons.of(hiddenNames.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
         getTooltip()
                 .setText(
-                        "Show or hide hosts"
-                                + (hiddenLaneNames.isEmpty()
+                        "Show or hide hosts and actions"
+                                + (hiddenNames.isEmpty()
                                         ? ""
-                                        : "; hidden: " + String.join(", ", hiddenLaneNames)));
-        getItems().setAll(lanes.stream().map(lane -> createHostItem(lane.name())).toList());
+                                        : "; hidden: " + String.join(", ", hiddenNames)));
+        getItems()
+                .setAll(
+                        lanes.stream()
+                                .map(lane -> createItem(lane.name(), lane.name(), hiddenHosts))
+                                .toList());
         var showAllItem = new MenuItem("Show all");
-        showAllItem.setDisable(hiddenLaneNames.isEmpty());
-        showAllItem.setOnAction(_ -> hiddenHosts.clear());
-        getItems().addAll(new SeparatorMenuItem(), showAllItem);
+        showAllItem.setDisable(hiddenNames.isEmpty());
+        showAllItem.setOnAction(_ -> {
+            hiddenHosts.clear();
+            hiddenActions.clear();
+        });
+        getItems().addAll(new SeparatorMenuItem(), actionsMenu, showAllItem);
     }
 
-    private CheckMenuItem createHostItem(String hostName) {
-        var menuItem = new CheckMenuItem(hostName);
+    private static CheckMenuItem createItem(String text, String name, Set<String> hiddenNames) {
+        var menuItem = new CheckMenuItem(text);
         menuItem.setMnemonicParsing(false);
-        menuItem.setSelected(!hiddenHosts.contains(hostName));
+        menuItem.setSelected(!hiddenNames.contains(name));
         menuItem.setOnAction(_ -> {
             if (menuItem.isSelected()) {
-                hiddenHosts.remove(hostName);
+                hiddenNames.remove(name);
             } else {
-                hiddenHosts.add(hostName);
+                hiddenNames.add(name);
             }
         });
         return menuItem;

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.trace.sequence;
 
 import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceDrawing;
 import dev.ironwright.invariants.report.diagram.SequenceLayout;
 import dev.ironwright.invariants.report.diagram.VisibleSequence;
@@ -36,6 +37,10 @@ public final class SequenceDiagramView extends Region {
     private Viewport viewport = Viewport.empty();
     private boolean contentChanged = true;
     private boolean selectionChanged;
+
+    /// The zoom that fits one diagram does not carry over to a diagram of other hosts.
+    private boolean isZoomedToFit;
+
     private boolean updatingScrollBars;
 
     public SequenceDiagramView(TraceSelection traceSelection, ObservableValue<Palette> palette) {
@@ -61,6 +66,15 @@ public final class SequenceDiagramView extends Region {
                         setViewport(
                                 viewport.scrolledTo(scrollX.doubleValue(), viewport.scrollY())));
         traceSelection.sequenceDiagramProperty().subscribe(_ -> invalidateContent());
+        traceSelection
+                .sequenceDiagramProperty()
+                .map(SequenceDiagram::lanes)
+                .subscribe((_, _) -> {
+                    if (isZoomedToFit) {
+                        resetZoom();
+                    }
+                });
+        traceSelection.hiddenActions().subscribe(this::invalidateContent);
         traceSelection.collapsedRunsProperty().subscribe(_ -> invalidateContent());
         traceSelection.endsInFailureProperty().subscribe(_ -> invalidateContent());
         traceSelection
@@ -85,7 +99,14 @@ public final class SequenceDiagramView extends Region {
     }
 
     private void zoomToFit() {
+        isZoomedToFit = true;
         setViewport(viewport.zoomedToFit());
+    }
+
+    /// Returns to the normal size.
+    public void resetZoom() {
+        isZoomedToFit = false;
+        setViewport(scrolledToSelection(viewport.withZoom(1)));
     }
 
     /// Creates the buttons that hide hosts and change the zoom.
@@ -94,7 +115,8 @@ public final class SequenceDiagramView extends Region {
                 new HBox(
                         new HostVisibilityMenu(
                                 traceSelection.sequenceDiagramProperty(),
-                                traceSelection.hiddenHosts()),
+                                traceSelection.hiddenHosts(),
+                                traceSelection.hiddenActions()),
                         Buttons.iconButton(
                                 Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", this::zoomOut),
                         Buttons.iconButton(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", this::zoomIn),

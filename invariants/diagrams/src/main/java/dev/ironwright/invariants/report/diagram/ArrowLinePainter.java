@@ -34,6 +34,7 @@ record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double st
             case DOT -> pen.drawOval(new Pen.Bounds(x - 2, y - 2, 4, 4), colour, colour);
             case RING ->
                     pen.drawOval(new Pen.Bounds(x - 3.5, y - 3.5, 7, 7), backgroundColour, colour);
+            case BAR -> pen.drawLine(point(x - 5, y), point(x + 5, y), 2.5, false, colour);
             case CROSS -> {
                 pen.drawLine(point(x - 4, y - 4), point(x + 4, y + 4), 2, false, colour);
                 pen.drawLine(point(x - 4, y + 4), point(x + 4, y - 4), 2, false, colour);

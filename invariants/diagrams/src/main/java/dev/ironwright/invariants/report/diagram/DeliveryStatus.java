@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.report.diagram;
 
+import com.google.common.collect.LinkedListMultimap;
+
 import dev.ironwright.invariants.report.diagram.PacketRoutes.Route;
 import dev.ironwright.invariants.report.diagram.PacketRoutes.RouteKind;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
@@ -24,13 +26,43 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
                 "received in", splitArrows.stream().filter(it -> !isLost(it)).toList(), phrases);
         addStepNumbers(
                 "lost in", splitArrows.stream().filter(DeliveryStatus::isLost).toList(), phrases);
-        var pendingArrows = arrowsOfKind(routesOfMessage, RouteKind.PENDING);
+        addStatusTexts(routesOfMessage, phrases);
+        var pendingArrows =
+                arrowsOfKind(routesOfMessage, RouteKind.PENDING).stream()
+                        .filter(it -> it.statusText().isEmpty())
+                        .toList();
         if (pendingArrows.size() == routesOfMessage.size()) {
             phrases.add(IN_FLIGHT_TEXT);
         } else if (!pendingArrows.isEmpty()) {
             phrases.add(pendingArrows.size() + " " + IN_FLIGHT_TEXT);
         }
         return phrases.isEmpty() ? "" : "· " + String.join(", ", phrases);
+    }
+
+    /// Adds each distinct status, with its destinations unless it applies to all copies.
+    private void addStatusTexts(List<Route> routesOfMessage, List<String> phrases) {
+        var destinationsByStatus = LinkedListMultimap.<String, String>create();
+        for (var route : routesOfMessage) {
+            if (!route.arrow().statusText().isEmpty()) {
+                destinationsByStatus.put(
+                        route.arrow().statusText(),
+                        visibleSequence
+                                .sequence()
+                                .lanes()
+                                .get(route.arrow().receiverLane())
+                                .name());
+            }
+        }
+        destinationsByStatus
+                .asMap()
+                .forEach((statusText, destinations) ->
+                        phrases.add(
+                                destinations.size() == routesOfMessage.size()
+                                        ? statusText
+                                        : "to %s %s"
+                                                .formatted(
+                                                        String.join(" and ", destinations),
+                                                        statusText)));
     }
 
     String remarkAtReceiver(Route route) {

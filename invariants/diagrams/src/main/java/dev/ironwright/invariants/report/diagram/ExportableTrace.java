@@ -67,6 +67,18 @@ public record ExportableTrace(
                 notes);
     }
 
+    /// Returns this trace with another diagram of all its steps, such as one that shows faults.
+    public ExportableTrace withFullSequence(SequenceDiagram sequence) {
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                traceTree,
+                sequence,
+                VisibleSequence.of(sequence),
+                pictures,
+                notes);
+    }
+
     public ExportableTrace withNotes(List<TraceNote> traceNotes) {
         return new ExportableTrace(
                 title,

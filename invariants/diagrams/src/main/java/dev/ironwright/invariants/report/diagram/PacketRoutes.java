@@ -29,7 +29,7 @@ final class PacketRoutes {
         CONNECTED,
         /// Two ends that refer to each other by step number.
         SPLIT,
-        /// A packet that is still in flight at the end of the trace.
+        /// A packet that no step receives or loses.
         PENDING,
         /// A write to the shared variables, or a packet to a host whose steps are unknown.
         OUTGOING,
@@ -91,7 +91,7 @@ final class PacketRoutes {
     }
 
     private Route chooseRoute(Arrow arrow) {
-        if (arrow.outcome() == PacketOutcome.PENDING) {
+        if (arrow.outcome().hasNoEndStep()) {
             return new Route(arrow, RouteKind.PENDING, 0);
         }
         if (arrow.sendRow() == arrow.endRow()) {

@@ -2,7 +2,9 @@ package dev.ironwright.invariants.report.diagram;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntUnaryOperator;
 
 /// The content of a sequence diagram, before layout: one lane per host and one row per step.
 ///
@@ -15,7 +17,8 @@ public record SequenceDiagram(
         List<DiagramRow> rows,
         List<Arrow> arrows,
         List<DiagramRow> specificationRows,
-        OptionalInt loopStartRow) {
+        OptionalInt loopStartRow,
+        DiagramEvents events) {
 
     public static final SequenceDiagram EMPTY =
             new SequenceDiagram(List.of(), List.of(), List.of());
@@ -29,20 +32,51 @@ public record SequenceDiagram(
     ///
     /// @param laneIndex the lane of the acting host; -1 for the initial state and for environment
     ///   steps
-    public record DiagramRow(int index, int laneIndex, String title) {}
+    public record DiagramRow(int index, int laneIndex, String title) {
+        /// Returns the name of the step's action, or empty if the step belongs to no lane.
+        public Optional<String> actionName() {
+            return laneIndex < 0
+                    ? Optional.empty()
+                    : Optional.of(title.replaceFirst("(?s)\\(.*", ""));
+        }
+    }
 
     /// An arrow in a sequence diagram: a packet, or a write to the shared variables.
     ///
     /// @param sendRow the row of the sending step
     /// @param endRow the row where the arrow ends; one past the last row if it is still in
     ///   flight
+    /// @param statusText why the packet is late or undelivered, or an empty string
     public record Arrow(
             String label,
             int senderLane,
             int sendRow,
             int receiverLane,
             int endRow,
-            PacketOutcome outcome) {}
+            PacketOutcome outcome,
+            String statusText) {
+        public Arrow(
+                String label,
+                int senderLane,
+                int sendRow,
+                int receiverLane,
+                int endRow,
+                PacketOutcome outcome) {
+            this(label, senderLane, sendRow, receiverLane, endRow, outcome, "");
+        }
+
+        /// Returns a copy for a diagram from which rows or lanes have been removed.
+        public Arrow renumbered(IntUnaryOperator rowMapping, IntUnaryOperator laneMapping) {
+            return new Arrow(
+                    label,
+                    laneMapping.applyAsInt(senderLane),
+                    rowMapping.applyAsInt(sendRow),
+                    laneMapping.applyAsInt(receiverLane),
+                    rowMapping.applyAsInt(endRow),
+                    outcome,
+                    statusText);
+        }
+    }
 
     /// The outcome of a packet in a trace, which determines the style of its arrow.
     public enum PacketOutcome {
@@ -54,8 +88,17 @@ public record SequenceDiagram(
         DROPPED,
         /// It is still in the network at the end.
         PENDING,
+        /// It is still in the network at the end, and its destination refuses it.
+        REFUSED,
+        /// The user dropped it, which is not a step of the model.
+        DISCARDED,
         /// Not a packet: the step wrote the shared variables.
-        WRITTEN
+        WRITTEN;
+
+        /// Returns true if no step of the trace receives or loses the packet.
+        public boolean hasNoEndStep() {
+            return this == PENDING || this == REFUSED || this == DISCARDED;
+        }
     }
 
     public SequenceDiagram {
@@ -67,18 +110,23 @@ public record SequenceDiagram(
 
     /// Creates a finite diagram without a specification lane.
     public SequenceDiagram(List<Lane> lanes, List<DiagramRow> rows, List<Arrow> arrows) {
-        this(lanes, rows, arrows, List.of(), OptionalInt.empty());
+        this(lanes, rows, arrows, List.of(), OptionalInt.empty(), DiagramEvents.NONE);
     }
 
     /// Returns a copy whose last row loops back to the given row.
     public SequenceDiagram withLoopTo(OptionalInt loopStartRow) {
-        return new SequenceDiagram(lanes, rows, arrows, specificationRows, loopStartRow);
+        return new SequenceDiagram(lanes, rows, arrows, specificationRows, loopStartRow, events);
     }
 
     /// Returns a copy with the given title for its first row.
     public SequenceDiagram withFirstRowTitle(String title) {
         var retitledRows = new ArrayList<>(rows);
         retitledRows.set(0, new DiagramRow(0, -1, title));
-        return new SequenceDiagram(lanes, retitledRows, arrows, specificationRows, loopStartRow);
+        return new SequenceDiagram(
+                lanes, retitledRows, arrows, specificationRows, loopStartRow, events);
+    }
+
+    SequenceDiagram withEvents(DiagramEvents newEvents) {
+        return new SequenceDiagram(lanes, rows, arrows, specificationRows, loopStartRow, newEvents);
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.ListMultimap;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.Inboxes;
 import dev.ironwright.invariants.report.StateDifference;
@@ -15,9 +16,9 @@ import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.invariants.report.picture.RoleChange;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
@@ -31,12 +32,6 @@ import java.util.Set;
 /// Builds a sequence diagram from a trace by matching each receive or loss with its send. Among
 /// identical packets in flight, the oldest is matched.
 public final class SequenceDiagramBuilder {
-
-    /// Tests whether an action reads a given message from its inbox.
-    @FunctionalInterface
-    private interface InboxFilter {
-        boolean readsMessage(Action<?> action, Message message);
-    }
 
     private static final class SentPacket {
         private final Packet<?> packet;
@@ -52,9 +47,10 @@ public final class SequenceDiagramBuilder {
 
     private final Trace trace;
     private final boolean omitsSteps;
+    private final Optional<PacketStatusExplainer> statusExplainer;
     private final boolean deliveryRemovesPacket;
     private final CallFormatter callFormatter;
-    private final InboxFilter inboxFilter;
+    private final Instance instance;
     private final List<HostId> hostIds;
     private final List<SentPacket> sentPackets = new ArrayList<>();
     private final ListMultimap<Packet<?>, SentPacket> sentCopiesByPacket =
@@ -68,35 +64,46 @@ public final class SequenceDiagramBuilder {
 
     /// Creates a builder. `omitsSteps` means that the trace omits some steps.
     private SequenceDiagramBuilder(
-            Trace trace, Instance instance, boolean omitsSteps, InboxFilter inboxFilter) {
+            Trace trace,
+            Instance instance,
+            boolean omitsSteps,
+            Optional<PacketStatusExplainer> statusExplainer) {
         this.trace = trace;
         this.omitsSteps = omitsSteps;
         this.deliveryRemovesPacket = omitsSteps || instance.setup().network().consumes();
         this.callFormatter = CallFormatter.of(instance);
-        this.inboxFilter = inboxFilter;
+        this.instance = instance;
+        this.statusExplainer = statusExplainer;
         this.hostIds = trace.initial().hosts().stream().map(host -> host.id()).toList();
     }
 
     /// The diagram of a trace.
     public static SequenceDiagram of(Trace trace, Instance instance) {
+        return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
+                .build()
+                .withEvents(DiagramEventsBuilder.ofModelFaults(trace));
+    }
+
+    /// Returns the diagram of a manual execution, with its faults, refused packets and role
+    /// changes. Runs model code.
+    public static SequenceDiagram of(ManualExecution execution) {
         return new SequenceDiagramBuilder(
-                        trace,
-                        instance,
+                        execution.trace(),
+                        execution.instance(),
                         false,
-                        (action, message) -> Inboxes.actionReadsMessage(instance, action, message))
-                .build();
+                        Optional.of(new PacketStatusExplainer(execution)))
+                .build()
+                .withEvents(
+                        DiagramEventsBuilder.of(
+                                execution,
+                                RoleChange.findAll(execution.instance(), execution.trace())));
     }
 
     /// Returns the diagram of selected steps of a running system, in which each packet is
     /// received once. The packets of the first state have a known sender but no known sending
     /// step.
     public static SequenceDiagram ofPartialTrace(Trace trace, Instance instance) {
-        return new SequenceDiagramBuilder(
-                        trace,
-                        instance,
-                        true,
-                        (action, message) -> Inboxes.actionReadsMessage(instance, action, message))
-                .build();
+        return new SequenceDiagramBuilder(trace, instance, true, Optional.empty()).build();
     }
 
     private SequenceDiagram build() {
@@ -105,13 +112,13 @@ public final class SequenceDiagramBuilder {
         for (int i = 0; i < trace.transitions().size(); i++) {
             addStep(i + 1, trace.transitions().get(i));
         }
-        int rowCount = rows.size();
+
         sentPackets.stream()
                 // A running host logs no step for an ignored packet, so it would seem in
                 // flight.
                 .filter(sentPacket ->
                         !omitsSteps && !sentPacket.isRemoved && !sentPacket.wasDelivered)
-                .forEach(sentPacket -> addArrow(sentPacket, rowCount, PacketOutcome.PENDING));
+                .forEach(sentPacket -> addUndeliveredArrow(sentPacket, rows.size() - 1));
         return new SequenceDiagram(buildLanes(), rows, arrows);
     }
 
@@ -150,7 +157,39 @@ public final class SequenceDiagramBuilder {
         }
     }
 
+    private boolean isBlocked(SentPacket sentPacket, int rowIndex) {
+        return statusExplainer
+                .flatMap(it ->
+                        it.execution()
+                                .interventionsByState()
+                                .get(rowIndex)
+                                .blockReason(sentPacket.packet))
+                .isPresent();
+    }
+
+    /// Ends the arrow of a packet that the user has dropped, so that its retransmission gets a new
+    /// one.
+    private void endDroppedCopy(Packet<?> packet, int resendRow) {
+        oldestInFlight(packet, 0)
+                .filter(it ->
+                        statusExplainer
+                                .filter(explainer ->
+                                        explainer
+                                                .findDropRow(packet, it.sendRow, resendRow - 1)
+                                                .isPresent())
+                                .isPresent())
+                .ifPresent(droppedCopy -> {
+                    droppedCopy.isRemoved = true;
+                    if (!droppedCopy.wasDelivered) {
+                        addUndeliveredArrow(droppedCopy, resendRow - 1);
+                    }
+                });
+    }
+
     private void recordSend(int rowIndex, Packet<?> packet) {
+        if (!deliveryRemovesPacket) {
+            endDroppedCopy(packet, rowIndex);
+        }
         if (!hostIds.contains(packet.destination())) {
             addArrow(new SentPacket(packet, rowIndex), rowIndex, PacketOutcome.RECEIVED);
         } else if (deliveryRemovesPacket || oldestInFlight(packet, 0).isEmpty()) {
@@ -181,8 +220,10 @@ public final class SequenceDiagramBuilder {
         }
         for (var sentPacket : sentPackets) {
             if (!sentPacket.wasDelivered
+                    && !sentPacket.isRemoved
+                    && !isBlocked(sentPacket, rowIndex - 1)
                     && sentPacket.packet.destination().equals(host)
-                    && inboxFilter.readsMessage(action, sentPacket.packet.message())) {
+                    && Inboxes.actionReadsMessage(instance, action, sentPacket.packet.message())) {
                 sentPacket.wasDelivered = true;
                 addArrow(sentPacket, rowIndex, PacketOutcome.READ);
             }
@@ -249,7 +290,8 @@ public final class SequenceDiagramBuilder {
 
     /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the
     /// row where it ends.
-    private void addArrow(SentPacket sentPacket, int endRow, PacketOutcome outcome) {
+    private void addArrow(
+            SentPacket sentPacket, int endRow, PacketOutcome outcome, String statusText) {
         arrows.add(
                 new Arrow(
                         ValueText.formatAsCall(sentPacket.packet.message()),
@@ -257,7 +299,32 @@ public final class SequenceDiagramBuilder {
                         hasKnownSend(sentPacket) ? sentPacket.sendRow : endRow,
                         laneOf(sentPacket.packet.destination()),
                         endRow,
-                        outcome));
+                        outcome,
+                        statusText));
+    }
+
+    private void addArrow(SentPacket sentPacket, int endRow, PacketOutcome outcome) {
+        addArrow(
+                sentPacket,
+                endRow,
+                outcome,
+                statusExplainer
+                        .filter(_ -> outcome != PacketOutcome.DROPPED)
+                        .map(it -> it.explainDelay(sentPacket.packet, sentPacket.sendRow, endRow))
+                        .orElse(""));
+    }
+
+    /// Adds the arrow of a packet that no step up to `lastRow` has received.
+    private void addUndeliveredArrow(SentPacket sentPacket, int lastRow) {
+        var status =
+                statusExplainer
+                        .map(it ->
+                                it.explainUndelivered(
+                                        sentPacket.packet, sentPacket.sendRow, lastRow))
+                        .orElse(
+                                new PacketStatusExplainer.UndeliveredStatus(
+                                        PacketOutcome.PENDING, ""));
+        addArrow(sentPacket, trace.length(), status.outcome(), status.text());
     }
 
     private boolean hasKnownSend(SentPacket sentPacket) {

@@ -68,9 +68,12 @@ public record SequenceDrawing(
                 visibleArea.isEmpty() ? 0 : layout.nearestRowAt(visibleArea.getMaxY() - 0.01) + 1;
         var visibleRows = layout.rowLayouts().subList(firstRow, Math.max(firstRow, endRow));
         visibleRows.forEach(rowLayout -> drawRowBackground(pen, rowLayout, width()));
+        var eventPainter = new EventPainter(pen, layout, colours, visibleArea);
+        eventPainter.shadeLifelines(visibleArea);
         drawLifelines(pen);
+        visibleRows.forEach(eventPainter::drawNotes);
         drawDivergenceLine(pen);
-        visibleRows.forEach(rowLayout -> drawCaptions(pen, rowLayout));
+        visibleRows.forEach(rowLayout -> drawCaptions(pen, rowLayout, eventPainter));
         // A line belongs to the row in which it ends, which may be below the area.
         int arrowRowsEnd =
                 Math.min(
@@ -82,6 +85,7 @@ public record SequenceDrawing(
         drawStepNumbers(pen, visibleRows);
         drawLoopMarker(pen);
         drawHostNames(pen);
+        eventPainter.labelHostConditions();
     }
 
     private SequenceDiagram sequence() {
@@ -161,12 +165,20 @@ public record SequenceDrawing(
         }
     }
 
-    private void drawCaptions(Pen pen, RowLayout rowLayout) {
+    private void drawCaptions(Pen pen, RowLayout rowLayout, EventPainter eventPainter) {
         for (var caption : rowLayout.captions()) {
             fillRectangle(
                     pen,
                     screenBoundsOf(caption.label()),
                     rowBackgroundColour(rowLayout.row().index()));
+            // The margin covers the antialiased edge of the label's background.
+            var labelBounds = caption.label().bounds();
+            eventPainter.shadeLifelines(
+                    new Rectangle2D.Double(
+                            labelBounds.getX() - 1,
+                            labelBounds.getY() - 1,
+                            labelBounds.getWidth() + 2,
+                            labelBounds.getHeight() + 2));
             boolean isEmphasized =
                     selectedRow < 0 || caption.arrows().stream().anyMatch(this::isSelected);
             drawLabel(
@@ -197,6 +209,7 @@ public record SequenceDrawing(
             boolean isEmphasized = isSelected(arrowLine.arrow());
             var colour =
                     arrowLine.arrow().outcome() == PacketOutcome.DROPPED
+                                    || arrowLine.arrow().outcome() == PacketOutcome.DISCARDED
                             ? errorColour()
                             : isEmphasized ? accentColour() : colours.mutedColour();
             var linePainter =
@@ -210,7 +223,7 @@ public record SequenceDrawing(
     }
 
     private static boolean isDashed(ArrowLine arrowLine) {
-        return arrowLine.arrow().outcome() == PacketOutcome.PENDING
+        return arrowLine.arrow().outcome().hasNoEndStep()
                 || arrowLine.arrow().outcome() == PacketOutcome.DROPPED;
     }
 
@@ -373,7 +386,7 @@ public record SequenceDrawing(
                 bounds.getHeight());
     }
 
-    private static void fillRectangle(Pen pen, Pen.Bounds rectangle, Color colour) {
+    static void fillRectangle(Pen pen, Pen.Bounds rectangle, Color colour) {
         double rightX = rectangle.x() + rectangle.width();
         double bottomY = rectangle.y() + rectangle.height();
         pen.fillPolygon(

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.report.diagram;
 
+import com.google.common.collect.Streams;
+
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
 
@@ -50,12 +52,17 @@ public final class SequenceLayout {
         CROSS,
         /// The packet is still in flight.
         RING,
+        /// The destination refuses the packet.
+        BAR,
         /// The packet comes from, or continues at, a point that the line does not reach.
         DOT
     }
 
     /// The line of an arrow, or of one end of a split arrow.
     public record ArrowLine(Arrow arrow, List<Point2D> points, LineTip startTip, LineTip endTip) {}
+
+    /// A note on a fault or role change.
+    public record PlacedNote(DiagramEvents.EventNote note, Label label) {}
 
     /// One row of the diagram.
     ///
@@ -66,7 +73,8 @@ public final class SequenceLayout {
             double bottomY,
             List<StepTitle> titles,
             List<MessageCaption> captions,
-            List<ArrowLine> arrowLines) {
+            List<ArrowLine> arrowLines,
+            List<PlacedNote> notes) {
 
         public DiagramRow row() {
             return titles.getFirst().row();
@@ -78,9 +86,10 @@ public final class SequenceLayout {
         }
 
         public Stream<Label> labels() {
-            return Stream.concat(
+            return Streams.concat(
                     titles.stream().map(StepTitle::label),
-                    captions.stream().map(MessageCaption::label));
+                    captions.stream().map(MessageCaption::label),
+                    notes.stream().map(PlacedNote::label));
         }
     }
 

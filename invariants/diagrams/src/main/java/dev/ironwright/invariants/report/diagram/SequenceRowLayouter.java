@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.report.diagram;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+
 import dev.ironwright.invariants.report.diagram.LabelPlacer.HorizontalSpan;
 import dev.ironwright.invariants.report.diagram.PacketRoutes.Route;
 import dev.ironwright.invariants.report.diagram.PacketRoutes.RouteKind;
@@ -48,6 +51,7 @@ final class SequenceRowLayouter {
     private final List<OpenArrow> openArrows = new ArrayList<>();
     private final List<MessageCaption> captions = new ArrayList<>();
     private final List<ArrowLine> wires = new ArrayList<>();
+    private final ListMultimap<Integer, DiagramEvents.EventNote> notesByRow;
     private double cursorY;
 
     SequenceRowLayouter(VisibleSequence visibleSequence, LaneGrid grid, int maxLabelLines) {
@@ -56,6 +60,7 @@ final class SequenceRowLayouter {
         packetRoutes = new PacketRoutes(sequence);
         labelPlacer = new LabelPlacer(grid, maxLabelLines);
         deliveryStatus = new DeliveryStatus(visibleSequence);
+        notesByRow = Multimaps.index(sequence.events().notes(), DiagramEvents.EventNote::rowIndex);
         sequence.specificationRows().forEach(row -> specificationRows.put(row.index(), row));
     }
 
@@ -92,7 +97,42 @@ final class SequenceRowLayouter {
                 .routesLeavingRow(row.index())
                 .forEach(routesOfMessage -> addOutgoingArrows(routesOfMessage, row, titleBox));
         cursorY += 5;
-        return new RowLayout(rowTopY, cursorY, titles, List.copyOf(captions), List.copyOf(wires));
+        var notes = notesByRow.get(row.index()).stream().map(this::placeNote).toList();
+        return new RowLayout(
+                rowTopY, cursorY, titles, List.copyOf(captions), List.copyOf(wires), notes);
+    }
+
+    /// Places a note below the row's messages, next to its lifeline if it has one.
+    private SequenceLayout.PlacedNote placeNote(DiagramEvents.EventNote note) {
+        SequenceLayout.Label label;
+        if (note.laneIndex() < 0) {
+            label =
+                    labelPlacer.placeTitle(
+                            new DiagramRow(note.rowIndex(), -1, note.text()),
+                            cursorY,
+                            labelPlacer.pageSpan(),
+                            verticalLineXs());
+            cursorY = label.bounds().getMaxY();
+        } else {
+            double lifelineX = grid.lifelineX(note.laneIndex());
+            var textSpan =
+                    new HorizontalSpan(lifelineX, lifelineX)
+                            .extendedTo(
+                                    lifelineX
+                                            + grid.directionToCentre(note.laneIndex())
+                                                    * grid.laneSpacing()
+                                                    / 2);
+            label =
+                    labelPlacer.placeCaption(
+                            note.text(),
+                            "",
+                            cursorY + 2,
+                            textSpan,
+                            lifelineX,
+                            verticalLineXs(lifelineX));
+            cursorY = label.bounds().getMaxY() + 5;
+        }
+        return new SequenceLayout.PlacedNote(note, label);
     }
 
     private List<StepTitle> placeTitles(DiagramRow row) {
@@ -206,7 +246,12 @@ final class SequenceRowLayouter {
             switch (route.kind()) {
                 case CONNECTED -> openArrows.add(new OpenArrow(route.arrow(), points, startTip));
                 case PENDING ->
-                        wires.add(new ArrowLine(route.arrow(), points, startTip, LineTip.RING));
+                        wires.add(
+                                new ArrowLine(
+                                        route.arrow(),
+                                        points,
+                                        startTip,
+                                        undeliveredTip(route.arrow())));
                 case SPLIT ->
                         wires.add(new ArrowLine(route.arrow(), points, startTip, LineTip.DOT));
                 case OUTGOING, INCOMING ->
@@ -261,6 +306,12 @@ final class SequenceRowLayouter {
                         verticalLineXs(senderX));
         captions.add(new MessageCaption(label, arrows));
         cursorY = label.bounds().getMaxY() + 3;
+    }
+
+    private static LineTip undeliveredTip(Arrow arrow) {
+        return arrow.outcome() == PacketOutcome.DISCARDED
+                ? LineTip.CROSS
+                : arrow.outcome() == PacketOutcome.REFUSED ? LineTip.BAR : LineTip.RING;
     }
 
     private static boolean isLost(Arrow arrow) {

@@ -69,6 +69,7 @@ final class SequenceSourceExporter {
     private final DiagramSyntax syntax;
     private final ListMultimap<Integer, Arrow> arrowsByRow;
     private final ListMultimap<Integer, DiagramRow> specificationRows;
+    private final ListMultimap<Integer, DiagramEvents.EventNote> notesByRow;
 
     private SequenceSourceExporter(VisibleSequence visibleSequence, DiagramSyntax syntax) {
         this.visibleSequence = visibleSequence;
@@ -79,9 +80,10 @@ final class SequenceSourceExporter {
                 Multimaps.index(
                         sequence.arrows(),
                         it ->
-                                it.outcome() == PacketOutcome.PENDING
+                                it.outcome().hasNoEndStep()
                                         ? Math.min(it.sendRow(), lastIndex)
                                         : it.endRow());
+        notesByRow = Multimaps.index(sequence.events().notes(), DiagramEvents.EventNote::rowIndex);
         specificationRows = Multimaps.index(sequence.specificationRows(), DiagramRow::index);
     }
 
@@ -138,7 +140,7 @@ final class SequenceSourceExporter {
         var textAfterStep = new StringBuilder();
         for (var arrow : arrowsByRow.get(row.index())) {
             boolean isSentInThisRow =
-                    arrow.outcome() == PacketOutcome.PENDING
+                    arrow.outcome().hasNoEndStep()
                             || arrow.sendRow() == row.index()
                                     && arrow.senderLane() == row.laneIndex();
             (isSentInThisRow ? textAfterStep : textBeforeStep).append(formatArrow(arrow));
@@ -150,6 +152,9 @@ final class SequenceSourceExporter {
         specificationRows
                 .get(row.index())
                 .forEach(it -> textBeforeStep.append(formatNote(it.laneIndex(), it.title())));
+        notesByRow
+                .get(row.index())
+                .forEach(note -> textAfterStep.append(formatNote(note.laneIndex(), note.text())));
         return textBeforeStep.append(textAfterStep).toString();
     }
 
@@ -165,13 +170,14 @@ final class SequenceSourceExporter {
         var template =
                 switch (arrow.outcome()) {
                     case RECEIVED, READ, WRITTEN -> syntax.deliveredTemplate;
-                    case DROPPED -> syntax.lostTemplate;
-                    case PENDING -> syntax.inFlightTemplate;
+                    case DROPPED, DISCARDED -> syntax.lostTemplate;
+                    case PENDING, REFUSED -> syntax.inFlightTemplate;
                 };
-        var statusSuffix =
-                arrow.outcome() == PacketOutcome.PENDING
-                        ? " · " + DeliveryStatus.IN_FLIGHT_TEXT
-                        : "";
+        var statusText =
+                arrow.outcome() == PacketOutcome.PENDING && arrow.statusText().isEmpty()
+                        ? DeliveryStatus.IN_FLIGHT_TEXT
+                        : arrow.statusText();
+        var statusSuffix = statusText.isEmpty() ? "" : " · " + statusText;
         return template.formatted(
                 arrow.senderLane(), arrow.receiverLane(), escapeText(arrow.label() + statusSuffix));
     }

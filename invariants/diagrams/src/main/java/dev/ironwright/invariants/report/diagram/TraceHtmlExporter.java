@@ -115,7 +115,11 @@ final class TraceHtmlExporter {
                         Math.round(rowLayout.bottomY() - rowLayout.topY()),
                         hasNote ? " class=\"annotated\"" : "",
                         escapeXml(hostName),
-                        escapeXml(row.title()));
+                        escapeXml(row.title())
+                                + exportableTrace.fullSequence().events().notes().stream()
+                                        .filter(note -> note.rowIndex() == row.index())
+                                        .map(note -> "<br><i>" + escapeXml(note.text()) + "</i>")
+                                        .collect(Collectors.joining()));
     }
 
     private String notesHtml() {

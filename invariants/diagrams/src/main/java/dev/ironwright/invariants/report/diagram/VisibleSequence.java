@@ -4,7 +4,12 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.invariants.report.TraceTree;
 
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// The part of a sequence diagram that is displayed, after hosts are hidden and repeated steps are
@@ -26,6 +31,62 @@ public record VisibleSequence(
 
     public VisibleSequence withEndsInError(boolean hasFinalError) {
         return new VisibleSequence(sequence, stepIndexByRow, hasFinalError);
+    }
+
+    /// Omits the steps of some actions, and the packets that they send or receive. A step that
+    /// changes a role or ends in an error stays visible.
+    public VisibleSequence withoutActions(Set<String> actionNames) {
+        if (actionNames.isEmpty()) {
+            return this;
+        }
+        int rowCount = sequence.rows().size();
+        var hiddenRows = new BitSet();
+        sequence.rows()
+                .forEach(row ->
+                        hiddenRows.set(
+                                row.index(),
+                                row.actionName().filter(actionNames::contains).isPresent()));
+        sequence.events().notes().stream()
+                .filter(note -> note.kind() == DiagramEvents.EventKind.ROLE_CHANGE)
+                .forEach(note -> hiddenRows.clear(note.rowIndex()));
+        if (endsInError) {
+            hiddenRows.clear(rowCount - 1);
+        }
+        var newIndexByRow = new int[rowCount + 1];
+        for (int rowIndex = 1; rowIndex <= rowCount; rowIndex++) {
+            newIndexByRow[rowIndex] =
+                    newIndexByRow[rowIndex - 1] + (hiddenRows.get(rowIndex) ? 0 : 1);
+        }
+        IntUnaryOperator rowMapping = rowIndex -> newIndexByRow[rowIndex];
+        UnaryOperator<List<SequenceDiagram.DiagramRow>> keepVisibleRows =
+                rows ->
+                        rows.stream()
+                                .filter(row -> !hiddenRows.get(row.index()))
+                                .map(row ->
+                                        new SequenceDiagram.DiagramRow(
+                                                newIndexByRow[row.index()],
+                                                row.laneIndex(),
+                                                row.title()))
+                                .toList();
+        return new VisibleSequence(
+                new SequenceDiagram(
+                        sequence.lanes(),
+                        keepVisibleRows.apply(sequence.rows()),
+                        sequence.arrows().stream()
+                                .filter(arrow ->
+                                        !hiddenRows.get(arrow.sendRow())
+                                                && !hiddenRows.get(arrow.endRow()))
+                                .map(arrow ->
+                                        arrow.renumbered(rowMapping, IntUnaryOperator.identity()))
+                                .toList(),
+                        keepVisibleRows.apply(sequence.specificationRows()),
+                        sequence.loopStartRow().stream().map(rowMapping).findFirst(),
+                        sequence.events().renumbered(rowMapping, IntUnaryOperator.identity())),
+                ImmutableIntArray.copyOf(
+                        IntStream.range(0, rowCount)
+                                .filter(rowIndex -> !hiddenRows.get(rowIndex))
+                                .map(stepIndexByRow::get)),
+                endsInError);
     }
 
     /// Returns the step that a row shows, or the argument if there is no such row.

@@ -108,6 +108,23 @@ public final class StatePictures {
                 : new StateShapes(Map.of(), List.of(), Map.of());
     }
 
+    /// Draws the hosts of each state. Hosts without a picture are omitted.
+    static List<Map<HostId, Shape>> drawHosts(Instance instance, List<GlobalState> states) {
+        var noShapes = Collections.nCopies(states.size(), Map.<HostId, Shape>of());
+        return hasPictures(instance)
+                ? drawOrElse(
+                        DRAWING_TIMEOUT,
+                        () -> {
+                            var pictures = new StatePictures(instance);
+                            return states.stream()
+                                    .map(state ->
+                                            pictures.drawShapes(state, List.of()).hostShapes())
+                                    .toList();
+                        },
+                        _ -> noShapes)
+                : noShapes;
+    }
+
     private StateShapes drawShapes(GlobalState state, List<Packet<?>> packets) {
         var hostShapes = new HashMap<HostId, Shape>();
         var valueShapes = new ArrayList<Shape>();

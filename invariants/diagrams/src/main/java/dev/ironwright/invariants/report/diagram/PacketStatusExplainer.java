@@ -1,0 +1,95 @@
+package dev.ironwright.invariants.report.diagram;
+
+import dev.ironwright.invariants.intervention.ManualExecution;
+import dev.ironwright.invariants.intervention.PacketRefusal;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.protocols.Packet;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/// Explains why a packet of a manual execution is late or undelivered.
+record PacketStatusExplainer(ManualExecution execution) {
+
+    /// The outcome of a packet that no step receives, and its explanation or an empty string.
+    record UndeliveredStatus(SequenceDiagram.PacketOutcome outcome, String text) {}
+
+    /// Returns the first state from `sendRow` on in which the packet stays dropped until
+    /// `lastRow`, or empty if it is not dropped there.
+    OptionalInt findDropRow(Packet<?> packet, int sendRow, int lastRow) {
+        int dropRow = lastRow + 1;
+        while (dropRow > sendRow
+                && execution
+                        .interventionsByState()
+                        .get(dropRow - 1)
+                        .droppedPackets()
+                        .contains(packet)) {
+            dropRow--;
+        }
+        return dropRow > lastRow ? OptionalInt.empty() : OptionalInt.of(dropRow);
+    }
+
+    /// Returns the status of a packet that is still unreceived in the state `lastRow`.
+    UndeliveredStatus explainUndelivered(Packet<?> packet, int sendRow, int lastRow) {
+        var dropRow = findDropRow(packet, sendRow, lastRow);
+        if (dropRow.isPresent()) {
+            return new UndeliveredStatus(
+                    SequenceDiagram.PacketOutcome.DISCARDED,
+                    (dropRow.getAsInt() > sendRow && findBlockReason(packet, sendRow).isPresent()
+                                    ? "blocked, then "
+                                    : "")
+                            + "dropped after step "
+                            + TraceTree.displayNumber(dropRow.getAsInt()));
+        }
+        var refusal = findFirstRefusal(packet, sendRow, lastRow);
+        if (refusal.isPresent()) {
+            var delayText = explainDelay(packet, sendRow, lastRow);
+            return new UndeliveredStatus(
+                    refusal.get().waitsInInbox()
+                            ? SequenceDiagram.PacketOutcome.PENDING
+                            : SequenceDiagram.PacketOutcome.REFUSED,
+                    (delayText.isEmpty() ? "" : delayText + ", then ") + refusal.get().describe());
+        }
+        boolean hasArrived =
+                execution.interventionsByState().get(lastRow).arrivedPackets().contains(packet);
+        return new UndeliveredStatus(
+                SequenceDiagram.PacketOutcome.PENDING,
+                findBlockReason(packet, lastRow)
+                        .map(reason -> "blocked: " + reason)
+                        .orElse(hasArrived ? "arrived" : ""));
+    }
+
+    /// Returns a remark if a fault delayed a packet from its sending on, or an empty string.
+    String explainDelay(Packet<?> packet, int sendRow, int receiveRow) {
+        int releaseRow = sendRow;
+        while (releaseRow < receiveRow && findBlockReason(packet, releaseRow).isPresent()) {
+            releaseRow++;
+        }
+        return releaseRow == sendRow
+                ? ""
+                : "blocked until step " + TraceTree.displayNumber(releaseRow);
+    }
+
+    /// Returns the earliest refusal of a packet that is still refused at the end. A later one,
+    /// such as for an outdated term, would hide why the packet had no effect when it mattered.
+    private Optional<PacketRefusal> findFirstRefusal(Packet<?> packet, int sendRow, int lastRow) {
+        return IntStream.rangeClosed(sendRow, lastRow)
+                .filter(_ -> execution.refusalFinder().apply(lastRow).containsKey(packet))
+                .filter(rowIndex -> findBlockReason(packet, rowIndex).isEmpty())
+                .mapToObj(rowIndex -> execution.refusalFinder().apply(rowIndex).get(packet))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    private Optional<String> findBlockReason(Packet<?> packet, int rowIndex) {
+        var interventions = execution.interventionsByState().get(rowIndex);
+        return interventions
+                .blockReason(packet)
+                .or(() ->
+                        Optional.of(packet.destination())
+                                .filter(interventions.stoppedHosts()::contains)
+                                .map(host -> host + " is stopped"));
+    }
+}

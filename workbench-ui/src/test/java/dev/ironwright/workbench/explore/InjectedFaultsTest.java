@@ -1,0 +1,235 @@
+package dev.ironwright.workbench.explore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.intervention.NetworkFaults;
+import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Tests partitions, cut links, refusals and the outline of visited states without a window.
+class InjectedFaultsTest {
+    private static final HostId SERVER0 = new HostId("server", 0);
+    private static final HostId SERVER1 = new HostId("server", 1);
+    private static final HostId SERVER2 = new HostId("server", 2);
+
+    private final ManualExecutors executors = new ManualExecutors();
+    private final ExploreViewModel explore =
+            new ExploreViewModel(
+                    BackendServices.production(),
+                    executors.threads(),
+                    new ExportWriter(executors.threads(), new ConfirmationViewModel()));
+
+    @Test
+    void linkThatIsCutOneWayBlocksOnlyThatDirection() {
+        begin("raft");
+        run(() ->
+                explore.network()
+                        .cutLinks(
+                                Set.of(
+                                        new NetworkFaults.Link(SERVER1, SERVER0),
+                                        new NetworkFaults.Link(SERVER0, SERVER2))));
+        run(() -> explore.playback().fireTimeout(SERVER0));
+        run(explore.playback()::runUntilQuiescent);
+        assertEquals(
+                List.of(
+                        "",
+                        "blocked: the link server0 → server2 is cut",
+                        "blocked: the link server1 → server0 is cut"),
+                statusTexts());
+        run(explore.network()::healAndDeliver);
+        assertEquals(
+                1,
+                statusTexts().stream().filter("blocked until step 3"::equals).count(),
+                statusTexts()::toString);
+        assertEquals(List.of("server0: CANDIDATE → LEADER"), currentNode().roleChanges());
+    }
+
+    @Test
+    void discardedPacketsGetACrossAndAreNeverDelivered() {
+        begin("raft");
+        run(() -> explore.network().moveToNextGroup(SERVER0));
+        run(() -> explore.playback().fireTimeout(SERVER0));
+        run(explore.network()::healAndDiscard);
+        run(explore.playback()::runUntilQuiescent);
+        assertEquals(1, currentNode().depth());
+        assertEquals(
+                List.of(
+                        SequenceDiagram.PacketOutcome.DISCARDED,
+                        SequenceDiagram.PacketOutcome.DISCARDED),
+                diagram().arrows().stream().map(SequenceDiagram.Arrow::outcome).toList());
+        assertEquals(
+                List.of("0-1 group B", "0-1 group A", "0-1 group A"),
+                diagram().events().sections().stream()
+                        .map(it -> it.startRow() + "-" + it.endRow() + " " + it.condition().label())
+                        .toList());
+    }
+
+    @Test
+    void splitVoteKeepsItsOriginalReasonAfterTheNextElection() {
+        begin("raft");
+        List.of(SERVER0, SERVER1, SERVER2, SERVER0)
+                .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
+        run(explore.playback()::runUntilQuiescent);
+        var lastRequestsOfSplitVote =
+                diagram().arrows().stream().filter(arrow -> arrow.sendRow() == 3).toList();
+        assertEquals(2, lastRequestsOfSplitVote.size());
+        lastRequestsOfSplitVote.forEach(
+                arrow -> assertEquals("refused: has voted in this term", arrow.statusText()));
+    }
+
+    @Test
+    void changingAFaultInAnEarlierStateStartsABranchThatIsSavedAndUndone(@TempDir Path folder) {
+        begin("raft");
+        run(() -> explore.playback().fireTimeout(SERVER0));
+        var originalNode = currentNode();
+        run(explore.playback()::runUntilQuiescent);
+        int originalCount = tree().nodeCount();
+        run(() -> explore.moveTo(originalNode));
+        run(() -> explore.network().moveToNextGroup(SERVER2));
+        assertEquals(UserInterventions.NONE, originalNode.interventions());
+        assertEquals(List.of(), currentNode().children());
+        run(explore::undo);
+        assertSame(originalNode, currentNode());
+        assertEquals(originalCount, tree().nodeCount());
+        run(explore::redo);
+        run(explore.playback()::runUntilQuiescent);
+
+        var savedTree = tree();
+        var savedOutline = outlineTexts(Set.of());
+        var file = folder.resolve("branches.scenario");
+        run(() -> explore.scenario().save(file, () -> {}));
+        run(() -> explore.scenario().openScenario(file));
+        assertNotSame(savedTree, tree());
+        assertEquals(savedTree.nodeCount(), tree().nodeCount());
+        assertEquals(savedTree.currentNode().interventions(), currentNode().interventions());
+        assertEquals(2, savedOutline.stream().filter("Run until quiet"::equals).count());
+        assertEquals(2, outlineTexts(Set.of()).stream().filter("Run until quiet"::equals).count());
+    }
+
+    @Test
+    void outlineGroupsACommandsStepsAndOmitsHiddenActions() {
+        begin("raft");
+        run(() -> explore.playback().fireTimeout(SERVER0));
+        run(explore.playback()::runUntilQuiescent);
+        run(() -> explore.hosts().updateInterventions(it -> it.withStopToggled(SERVER0)));
+        assertEquals(
+                List.of(
+                        "state 0",
+                        "server0: FOLLOWER → CANDIDATE",
+                        "Run until quiet",
+                        "state " + currentNode().depth(),
+                        "server0: CANDIDATE → LEADER",
+                        "server0 is stopped"),
+                outlineTexts(Set.of("StartElection", "GrantVote", "BecomeLeader", "CopyEntry")));
+    }
+
+    @Tag("integration")
+    @Test
+    void replyThatHasArrivedLetsTheClientContinueAfterItsSenderIsIsolated() {
+        begin("viewstamped-replication");
+        run(explore.playback()::runUntilQuiescent);
+        assertTrue(
+                explore.playback()
+                        .resultMessageProperty()
+                        .get()
+                        .startsWith("The system is quiet."));
+        run(() ->
+                explore.hosts()
+                        .updateInterventions(
+                                it -> it.withIsolationToggled(new HostId("replica", 0))));
+        run(() -> explore.playback().fireTimeout(new HostId("replica", 1)));
+        run(explore.playback()::runUntilQuiescent);
+        var clientStep =
+                explore.availableSteps().orElseThrow().enabledSteps().stream()
+                        .filter(step ->
+                                step.actingHost().equals(Optional.of(new HostId("client", 0))))
+                        .findFirst()
+                        .orElseThrow();
+        run(() -> explore.takeStep(clientStep.transition()));
+        run(explore.playback()::runUntilQuiescent);
+        assertEquals(
+                Set.of(new HostId("replica", 0)), currentNode().interventions().isolatedHosts());
+        assertTrue(
+                diagram().arrows().stream()
+                        .anyMatch(arrow -> arrow.label().startsWith("Reply(view=1")));
+        assertEquals(
+                1,
+                tree().activePath().stream()
+                        .filter(node -> node.firstReachedGoals().contains("OperationCommits"))
+                        .count());
+    }
+
+    private List<String> outlineTexts(Set<String> hiddenActions) {
+        return VisitedOutline.of(tree(), hiddenActions).stream()
+                .flatMap(InjectedFaultsTest::textsOf)
+                .toList();
+    }
+
+    private static Stream<String> textsOf(VisitedOutline outline) {
+        var text =
+                switch (outline.row()) {
+                    case VisitedRow.StateRow(var node) -> "state " + node.depth();
+                    case VisitedRow.CommandRow(var title, var _) -> title;
+                    case VisitedRow.FaultRow(var _, var event) -> event.description();
+                    case VisitedRow.RoleChangeRow(var _, var description) -> description;
+                };
+        return Stream.concat(
+                Stream.of(text), outline.children().stream().flatMap(InjectedFaultsTest::textsOf));
+    }
+
+    private List<String> statusTexts() {
+        return diagram().arrows().stream().map(SequenceDiagram.Arrow::statusText).toList();
+    }
+
+    private SequenceDiagram diagram() {
+        return explore.traceViewModel().sequenceDiagramProperty().get();
+    }
+
+    private ExplorationTree tree() {
+        return explore.explorationTree().orElseThrow();
+    }
+
+    private ExplorationNode currentNode() {
+        return tree().currentNode();
+    }
+
+    private void begin(String modelName) {
+        var loadedModel = Loader.load(modelName);
+        var instance = loadedModel.model().within(Map.of(), Optional.empty());
+        run(() ->
+                explore.beginExploration(
+                        new ConfiguredModel(modelName, loadedModel, instance, Plan.DEFAULT, "")));
+    }
+
+    /// Runs a command, and all the tasks that it starts.
+    private void run(Runnable command) {
+        command.run();
+        while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
+        assertEquals(List.of(), executors.failures());
+        assertEquals("", explore.errorMessageProperty().get());
+    }
+}

@@ -1,0 +1,253 @@
+package dev.ironwright.workbench.window;
+
+import static dev.ironwright.workbench.window.ExploreWindowTest.current;
+import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
+import static dev.ironwright.workbench.window.ViewChangeWindowTest.assertShows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.stage.Window;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Separates the old leader and its client from the majority with the mouse, heals the partition,
+/// and checks that the exported diagram tells what happened. Also captures the README's picture of
+/// a view change.
+@Tag("integration")
+class PartitionWindowTest {
+    private static final String RUN = "#run-until-quiet";
+    private static final String NETWORK = "#edit-network";
+
+    @TempDir private Path folder;
+
+    @Test
+    void ironRslAnswersTheSeparatedClientAfterHealing() throws IOException {
+        try (var window = openExample(Theme.LIGHT, "iron-rsl")) {
+            var request = "#host-client0 .action-SendRequest";
+            click(window, request, RUN, request, "#deliver-all");
+            click(window, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK, RUN);
+            click(window, "#host-replica1 .host-timeout", "#host-replica2 .host-timeout", RUN);
+            assertShows(window, "replica0", "GROUP B", "LEADER", "view 1.0");
+            assertShows(window, "replica1", "GROUP A", "LEADER", "view 1.1");
+            assertShows(window, "client0", "#2 waiting");
+            window.screenshot("partition-iron-rsl");
+            click(window, "#heal-deliver", RUN);
+            assertShows(window, "replica0", "FOLLOWER", "view 1.1");
+            assertShows(window, "client0", "#2 answered");
+
+            assertTrue(exportDiagram(window, "iron-rsl-all").contains("MaybeSendHeartbeat"));
+            hideAction(window, "MaybeSendHeartbeat");
+            hideAction(window, "ProcessHeartbeat");
+            var diagram = exportDiagram(window, "iron-rsl");
+            assertFalse(diagram.contains("MaybeSendHeartbeat"));
+            assertInOrder(
+                    diagram,
+                    "Partition: A = {replica1, replica2}, B = {replica0, client0}",
+                    "replica1: PHASE 1 → LEADER",
+                    "The partition heals",
+                    "replica0: LEADER → FOLLOWER");
+            assertTrue(diagram.contains("blocked until step"));
+
+            window.clickLine(".visit-tree", "replica1: PHASE 1 → LEADER");
+            settle(window);
+            assertEquals(List.of("replica1: PHASE 1 → LEADER"), current(window).roleChanges());
+            window.screenshot("partition-iron-rsl-new-leader");
+        }
+    }
+
+    @Test
+    void raftOverwritesTheOldLeadersEntryAfterHealing() throws IOException {
+        try (var window = openExample(Theme.DARK, "raft")) {
+            var newRequest = "#host-server1 .action-ClientRequest";
+            click(window, "#host-server0 .host-timeout", RUN, NETWORK, "#group-of-server0");
+            // This model's clients are the servers' ClientRequest actions.
+            click(window, "#host-server0 .action-ClientRequest", RUN);
+            click(window, "#host-server1 .host-timeout", RUN, newRequest, RUN);
+            assertShows(window, "server0", "GROUP B", "LEADER", "1 RED");
+            assertShows(window, "server1", "GROUP A", "LEADER", "2 GREEN ✓");
+            window.screenshot("partition-raft-dark");
+            click(window, NETWORK, "#heal-discard", RUN);
+            assertShows(window, "server0", "LEADER", "term 1");
+            click(window, newRequest, RUN);
+            assertShows(window, "server0", "FOLLOWER", "2 GREEN ✓");
+            assertInOrder(
+                    exportDiagram(window, "raft"),
+                    "Partition: A = {server1, server2}, B = {server0}",
+                    "server1: CANDIDATE → LEADER",
+                    "The partition heals",
+                    "Dropped: ",
+                    "server0: LEADER → FOLLOWER");
+        }
+    }
+
+    @Test
+    void viewstampedReplicationCommitsTheSeparatedRequestAfterHealing() throws IOException {
+        try (var window = openExample(Theme.LIGHT, "viewstamped-replication")) {
+            click(window, RUN, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK);
+            click(
+                    window,
+                    "#host-client0 .action-AskNext",
+                    RUN,
+                    "#host-replica1 .host-timeout",
+                    RUN);
+            assertShows(window, "replica0", "GROUP B", "PRIMARY", "view 0", "#2");
+            assertShows(window, "replica1", "GROUP A", "PRIMARY", "view 1");
+            window.screenshot("view-change", 1600, 1240);
+            click(window, "#heal-deliver", RUN);
+            assertShows(window, "replica0", "BACKUP", "view 1", "#2 ✓");
+            assertShows(window, "client0", "#2 reply sent");
+            assertInOrder(
+                    exportDiagram(window, "viewstamped-replication"),
+                    "Partition: A = {replica1, replica2}, B = {replica0, client0}",
+                    "replica1: VIEW CHANGE → PRIMARY",
+                    "The partition heals",
+                    "replica0: VIEW CHANGE → BACKUP");
+        }
+    }
+
+    @Test
+    void keyboardPartitionsCutsHealsAndFindsTheEvents() {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(window, "#host-server0 .host-timeout");
+            window.press(KeyCode.CONTROL, KeyCode.K);
+            window.awaitFocus("#group-of-server0");
+            window.press(KeyCode.SPACE);
+            settle(window);
+            assertEquals("2 packets blocked", window.text("#waiting-packets"));
+            for (int i = 0; i < 5; i++) {
+                window.press(KeyCode.TAB);
+            }
+            window.awaitFocus("#cut-one-way");
+            window.press(KeyCode.SPACE);
+            window.until("the cut link", () -> window.shows("#restore-server0-server1"));
+            window.press(KeyCode.ESCAPE);
+            window.until("the closed editor", () -> !window.shows("#cut-one-way"));
+            window.press(KeyCode.CONTROL, KeyCode.J);
+            window.until("the deliveries", () -> tree(window).currentNode().depth() == 3);
+            settle(window);
+            assertFalse(Fx.call(() -> window.shows(".network-bar")));
+            window.press(KeyCode.ALT, KeyCode.UP);
+            settle(window);
+            assertEquals(List.of("server0: FOLLOWER → CANDIDATE"), current(window).roleChanges());
+        }
+    }
+
+    @Test
+    void splitVoteShowsEveryRefusedRequestWithItsReason() throws IOException {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(
+                    window,
+                    "#host-server0 .host-timeout",
+                    "#host-server1 .host-timeout",
+                    "#host-server2 .host-timeout",
+                    RUN);
+            var chipTexts =
+                    Fx.call(() ->
+                            window.all(".packet-waiting").stream()
+                                    .map(Node::getAccessibleHelp)
+                                    .toList());
+            assertEquals(6, chipTexts.size());
+            chipTexts.forEach(
+                    text -> assertTrue(text.contains("refused: has voted in this term"), text));
+            window.screenshot("split-vote");
+            var diagram = exportDiagram(window, "split-vote");
+            assertTrue(diagram.contains("refused: has voted in this term"));
+            assertFalse(diagram.contains("in flight"));
+        }
+    }
+
+    private static ExplorationTree tree(OpenWindow window) {
+        return window.model().explore().explorationTree().orElseThrow();
+    }
+
+    private static OpenWindow openExample(Theme theme, String exampleName) {
+        var window = new OpenWindow(theme, 1280, 800);
+        window.click("#example-" + exampleName);
+        window.until("the hosts", () -> window.shows(".host-card"));
+        settle(window);
+        return window;
+    }
+
+    private static void click(OpenWindow window, String... selectors) {
+        for (var selector : selectors) {
+            window.click(selector);
+            settle(window);
+        }
+    }
+
+    private static void hideAction(OpenWindow window, String actionName) {
+        window.click(".explore #shown-hosts");
+        clickMenuItem(window, "Actions");
+        clickMenuItem(window, actionName + " (");
+        window.until(
+                "the hidden action",
+                () ->
+                        window.model()
+                                .explore()
+                                .traceViewModel()
+                                .hiddenActions()
+                                .contains(actionName));
+    }
+
+    private static void clickMenuItem(OpenWindow window, String textPrefix) {
+        window.until("the menu item " + textPrefix, () -> findMenuLabel(textPrefix).isPresent());
+        Fx.awaitPulses(2);
+        Fx.run(() -> {
+            var bounds = Nodes.screenBounds(findMenuLabel(textPrefix).orElseThrow());
+            var robot = new Robot();
+            robot.mouseMove(bounds.getCenterX(), bounds.getCenterY());
+            robot.mouseClick(MouseButton.PRIMARY);
+        });
+    }
+
+    private static Optional<Node> findMenuLabel(String textPrefix) {
+        return Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> menu.getScene().getRoot().lookupAll(".label").stream())
+                .filter(node ->
+                        node instanceof Labeled label
+                                && String.valueOf(label.getText()).startsWith(textPrefix))
+                .findFirst();
+    }
+
+    /// Exports the diagram as SVG, keeps a copy next to the screenshots, and returns it.
+    private String exportDiagram(OpenWindow window, String name) throws IOException {
+        var file = folder.resolve(name + ".svg");
+        window.chooseFiles(file);
+        window.press(KeyCode.CONTROL, KeyCode.T);
+        window.until("the export", () -> Files.exists(file));
+        var diagram = Files.readString(file);
+        Files.writeString(
+                Files.createDirectories(Path.of("target", "screenshots"))
+                        .resolve("partition-" + name + ".svg"),
+                diagram);
+        return diagram;
+    }
+
+    private static void assertInOrder(String diagram, String... texts) {
+        int position = 0;
+        for (var text : texts) {
+            position = diagram.indexOf(text, position);
+            assertTrue(position >= 0, () -> "missing or out of order: " + text);
+        }
+    }
+}
