@@ -18,6 +18,8 @@
   <properties>
     <!-- Many tests wait for other processes. -->
     <tests.forks>1.5C</tests.forks>
+    <!-- Window tests run on the headless platform, as in workbench-ui. -->
+    <tests.jvm>-ea -Dglass.platform=Unpainted -Djavafx.animation.pulse=240 -Dprism.order=sw -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</tests.jvm>
     <!-- Not released. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -34,6 +36,13 @@
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-launcher</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-workbench-ui</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -53,6 +53,13 @@ public record LastSession(Settings settings) {
         workbench.pageProperty().addListener((_, _, page) -> settings.put(PAGE_KEY, page.name()));
     }
 
+    static boolean isSameModel(String firstNameOrPath, String secondNameOrPath) {
+        return firstNameOrPath.equals(secondNameOrPath)
+                || !firstNameOrPath.isEmpty()
+                        && !secondNameOrPath.isEmpty()
+                        && toAbsolutePath(firstNameOrPath).equals(toAbsolutePath(secondNameOrPath));
+    }
+
     /// Makes a model's path independent of the working directory.
     static String toAbsolutePath(String modelNameOrPath) {
         return ModelPlace.in(Path.of(""), modelNameOrPath).orElse(modelNameOrPath);

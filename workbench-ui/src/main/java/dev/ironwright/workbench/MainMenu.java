@@ -53,6 +53,7 @@ final class MainMenu extends MenuBar {
                                 runCommands.pauseSearch(),
                                 runCommands.stopSearch()),
                         List.of(runCommands.checkSelectedClaim(), runCommands.checkAllClaims()),
+                        List.of(modelCommands.gradeLab()),
                         List.of(
                                 runCommands.estimateSize(),
                                 runCommands.simulate(),

@@ -5,6 +5,7 @@ import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ExplorationReplayer;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.LibraryEntry;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -12,6 +13,7 @@ import javafx.beans.binding.BooleanBinding;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Starts interactive exploration of the open model, and detects edits that make it outdated.
@@ -24,6 +26,8 @@ public final class ManualExploration {
 
     /// The model that was open when the latest exploration began.
     private String modelNameAtStart = "";
+
+    private Optional<ConfiguredModel> lastExploredModel = Optional.empty();
 
     /// The explorations started from the editor's model rather than from a scenario.
     private final List<ConfiguredModel> editorSubjects = new ArrayList<>();
@@ -42,6 +46,32 @@ public final class ManualExploration {
                         workbench.source().compilationStateProperty(),
                         workbench.source().hasUnsavedChangesProperty(),
                         workbench.form().commandLine());
+        workbench.explore().positionChangeCountProperty().subscribe(_ -> openExploredModel());
+    }
+
+    /// Opens the model of a newly shown exploration, such as a scenario, so that Run checks the
+    /// model that the user sees.
+    private void openExploredModel() {
+        var exploredModel = workbench.explore().configuredModel();
+        if (exploredModel.equals(lastExploredModel)) {
+            return;
+        }
+        lastExploredModel = exploredModel;
+        var editorModelName = workbench.source().modelNameOrPathProperty().get();
+        exploredModel
+                .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE)
+                // The user may have opened another model while this exploration was starting.
+                .filter(it ->
+                        !editorSubjects.contains(it) || modelNameAtStart.equals(editorModelName))
+                .filter(it -> !LastSession.isSameModel(it.modelNameOrPath(), editorModelName))
+                .ifPresent(it ->
+                        workbench.saveActions().confirmDiscardingEdits(() -> openInEditor(it)));
+    }
+
+    private void openInEditor(ConfiguredModel exploredModel) {
+        modelNameAtStart = exploredModel.modelNameOrPath();
+        workbench.form().suggestBounds(modelNameAtStart, exploredModel.instance());
+        workbench.openInBackground(modelNameAtStart);
     }
 
     /// Saves edits, then explores the open model from an initial state.
@@ -95,7 +125,14 @@ public final class ManualExploration {
         workbench.pageProperty().set(Page.EXPLORE);
     }
 
-    /// Shows a scenario file on the Explore page, instead of the open model.
+    /// Shows a built-in scenario on the Explore page, and opens its model.
+    void openScenario(LibraryEntry.BundledScenario scenario) {
+        modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
+        workbench.explore().scenario().replaceExploration(scenario.name(), scenario.sourceText());
+        workbench.pageProperty().set(Page.EXPLORE);
+    }
+
+    /// Shows a scenario file on the Explore page, and opens its model.
     void openScenario(Path file) {
         modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
         workbench.explore().openScenario(file);

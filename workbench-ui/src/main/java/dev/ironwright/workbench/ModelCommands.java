@@ -9,12 +9,14 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Commands for manual bug hunts, mutation testing, code generation, trace reduction and help.
+/// Commands for manual bug hunts, mutation testing, code generation, trace reduction, grading and
+/// help.
 record ModelCommands(
         Command toggleBugHunt,
         Command runMutationTesting,
         Command generateCode,
         Command reduceTrace,
+        Command gradeLab,
         Command openManual) {
 
     static ModelCommands of(WorkbenchViewModel workbench, FileChoosers choosers) {
@@ -48,6 +50,12 @@ record ModelCommands(
                         Bindings.createBooleanBinding(
                                 () -> displayedTrace.get().isPresent(), displayedTrace),
                         workbench.runActions()::reduceTrace),
+                new Command(
+                        "Grade",
+                        Feather.AWARD,
+                        List.of("Shortcut+Shift+G"),
+                        workbench.course().lab().canGrade(),
+                        workbench.course()::grade),
                 ManualCommand.of(workbench, choosers));
     }
 }

@@ -53,6 +53,7 @@ record PageFactory(
                         viewModel.manualExploration().isOutdated(),
                         viewModel.manualExploration()::beginExploration,
                         viewModel.manualExploration()::replayOnEditedModel,
+                        new WorkbenchBanner(viewModel, sourceView)::showClaimInSource,
                         commands.navigationCommands().searchFromHere(),
                         DiagramViews.createDiagrams(
                                 viewModel.explore().diagrams(),
@@ -119,6 +120,10 @@ record PageFactory(
                 startButton,
                 followLogsButton,
                 stopButton);
+    }
+
+    CoursePanes createCoursePanes() {
+        return new CoursePanes(viewModel, commands, choosers);
     }
 
     SplitPane createModelPage() {

@@ -249,8 +249,9 @@ public final class Workbench implements ViewCommands.WindowActions {
         var searchPage = Suppliers.memoize(pageFactory::createSearchPage);
         var claimsPage = Suppliers.memoize(pageFactory::createClaimsPage);
         var clusterPage = Suppliers.memoize(pageFactory::createClusterPage);
-        var startPage = createStartPage();
-        var modelPage = pageFactory.createModelPage();
+        var coursePanes = pageFactory.createCoursePanes();
+        var startPage = createStartPage(coursePanes.createLessonList());
+        var modelPage = coursePanes.addLabPane(pageFactory.createModelPage(), this::hideLibrary);
         var pageStack = new StackPane();
         viewModel
                 .pageProperty()
@@ -306,7 +307,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         pageStack.getChildren().forEach(child -> Panes.setShown(child, child.equals(page)));
     }
 
-    private StartPage createStartPage() {
+    private StartPage createStartPage(Node lessonList) {
         var fileCommands = commands.fileCommands();
         var newProtocolButton = fileCommands.newProtocol().createButton();
         newProtocolButton.setId("start-new");
@@ -323,7 +324,13 @@ public final class Workbench implements ViewCommands.WindowActions {
                         viewModel
                                 .saveActions()
                                 .confirmDiscardingEdits(() -> exploreExample(modelNameOrPath)),
-                viewModel::open);
+                viewModel::open,
+                lessonList);
+    }
+
+    private void hideLibrary() {
+        isLibraryAutoHidden = false;
+        mainSplitPane.getItems().remove(libraryView);
     }
 
     /// Opens a model on the Explore page, and hides the model library sidebar to make room.

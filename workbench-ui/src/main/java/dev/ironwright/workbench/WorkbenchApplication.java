@@ -69,6 +69,7 @@ public final class WorkbenchApplication extends Application {
         var viewModel =
                 new WorkbenchViewModel(
                         BackendServices.production(classPath()), settings, threads, notices);
+        WorkbenchApp.launchedCourse().ifPresent(viewModel.course()::install);
         var choosers = new PlatformChoosers(stage, getHostServices()::showDocument);
         var workbench = new Workbench(viewModel, choosers, appearance);
         var scene = new Scene(workbench.root());

@@ -8,12 +8,13 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.BannerView;
 import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.run.ViolatedClaim;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.Optional;
 
-/// Builds the verdict banner, with links to the trace and to the source of a model error.
+/// Builds the verdict banner, with links to the trace and to the source of an error or claim.
 record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
 
     BannerView createView() {
@@ -26,7 +27,15 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         var traceLink =
                 Buttons.linkButton(
                         "Show the trace", () -> workbench.pageProperty().set(Page.TRACE));
-        var sourceLink = Buttons.linkButton("Show in the source", this::showErrorInSource);
+        var sourceLink =
+                Buttons.linkButton(
+                        "Show in the source",
+                        () ->
+                                violatedClaim()
+                                        .ifPresentOrElse(
+                                                claim -> showClaimInSource(claim.claimName()),
+                                                this::showErrorInSource));
+        sourceLink.setId("banner-source");
         Runnable updateTraceLink =
                 () -> {
                     var displayedTrace = workbench.trace().displayedTraceProperty().get();
@@ -37,11 +46,63 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         workbench.trace().displayedTraceProperty().subscribe(updateTraceLink);
         workbench.pageProperty().subscribe(updateTraceLink);
         updateTraceLink.run();
+        var bannerView = new BannerView(bannerModel, sourceLink, traceLink);
+        Runnable updateViolation =
+                () -> {
+                    var claim = violatedClaim();
+                    var runState = workbench.searchRun().stateProperty().get();
+                    bannerView.setViolatedComment(claim.flatMap(ViolatedClaim::quotedComment));
+                    bannerView.setValuesShown(
+                            workbench.pageProperty().get() != Page.MODEL
+                                    || violationOf(runState).isEmpty());
+                    Panes.setShown(
+                            sourceLink,
+                            claim.map(this::isInEditor).orElseGet(() -> hasModelError(runState)));
+                };
+        bannerModel.banner().subscribe(_ -> updateViolation.run());
+        workbench.pageProperty().subscribe(_ -> updateViolation.run());
+        return bannerView;
+    }
+
+    /// Returns the claim whose violation the banner reports.
+    private Optional<ViolatedClaim> violatedClaim() {
+        if (workbench.pageBanner().get().isPresent()) {
+            return workbench
+                    .trace()
+                    .displayedTraceProperty()
+                    .get()
+                    .filter(_ -> workbench.pageProperty().get() == Page.TRACE)
+                    .flatMap(DisplayedTrace::violatedClaim);
+        }
+        return violationOf(workbench.searchRun().stateProperty().get())
+                .filter(_ -> !workbench.searchRun().resultOutdatedProperty().get());
+    }
+
+    private static Optional<ViolatedClaim> violationOf(RunState runState) {
+        return runState instanceof RunState.Finished(var configuredModel, var report, _)
+                ? ViolatedClaim.of(configuredModel, report.verdict())
+                : Optional.empty();
+    }
+
+    private boolean isInEditor(ViolatedClaim claim) {
+        return LastSession.isSameModel(
+                claim.configuredModel().modelNameOrPath(),
+                workbench.source().modelNameOrPathProperty().get());
+    }
+
+    /// Shows the declaration of one of the open model's claims in the editor.
+    void showClaimInSource(String claimName) {
+        workbench.pageProperty().set(Page.MODEL);
         workbench
-                .searchRun()
-                .stateProperty()
-                .subscribe(runState -> Panes.setShown(sourceLink, hasModelError(runState)));
-        return new BannerView(bannerModel, sourceLink, traceLink);
+                .source()
+                .withCurrentModel(loadedModel ->
+                        loadedModel
+                                .model()
+                                .claim(claimName)
+                                .flatMap(claim -> loadedModel.sources().locate(claim.record()))
+                                .ifPresent(span ->
+                                        sourceView.jumpTo(
+                                                span.file().name(), span.firstLine(), 1)));
     }
 
     private static String traceLinkText(Optional<DisplayedTrace> displayedTrace) {

@@ -78,6 +78,7 @@ public final class WorkbenchViewModel {
     private final ClaimActions claimActions;
     private final BackgroundAnalyses analyses;
     private final RunActions runActions;
+    private final CourseActions course;
     private final ObjectBinding<Optional<Banner>> pageBanner;
 
     public WorkbenchViewModel(
@@ -141,6 +142,7 @@ public final class WorkbenchViewModel {
                         explore.bugHuntModeProperty(),
                         this::notReadyReason,
                         this::instantiateModel);
+        course = new CourseActions(this, services, settings, threads);
         subscribeToChanges();
     }
 
@@ -189,6 +191,10 @@ public final class WorkbenchViewModel {
 
     public ClusterViewModel cluster() {
         return cluster;
+    }
+
+    public CourseActions course() {
+        return course;
     }
 
     public ClaimActions claimActions() {
@@ -259,13 +265,22 @@ public final class WorkbenchViewModel {
         });
     }
 
-    /// Opens a model without prompting about unsaved edits.
+    /// Opens a model or lab without prompting about unsaved edits.
     void openWithoutPrompt(String modelNameOrPath) {
+        currentPage.set(Page.MODEL);
+        course.openLabOf(modelNameOrPath).ifPresent(this::openInBackground);
+        course.selectSubmittedFileWhenLoaded();
+    }
+
+    /// Replaces the editor's model, but stays on the current page and keeps the lab open.
+    void openInBackground(String modelNameOrPath) {
         resetForModel(modelNameOrPath);
         source.openModel(modelNameOrPath);
     }
 
     void recoverEdits(UnsavedEdits edits, Runnable callback) {
+        currentPage.set(Page.MODEL);
+        var _ = course.openLabOf(edits.modelNameOrPath());
         resetForModel(edits.modelNameOrPath());
         source.restoreBackup(edits, callback);
     }
@@ -284,7 +299,6 @@ public final class WorkbenchViewModel {
         if (!searchRun.isRunning().get()) {
             trace.clear();
         }
-        currentPage.set(Page.MODEL);
     }
 
     /// Saves edits, compiles the model and starts a search.

@@ -8,6 +8,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.course.WindowCourse;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessEnvironment;
 import dev.ironwright.workbench.WorkbenchApp;
@@ -81,7 +82,7 @@ final class WindowCommand implements Command {
             return reportCannotOpen(missingDisplayMessage(console.processEnvironment()), console);
         }
         try {
-            WorkbenchApp.main(arguments.toArray(String[]::new));
+            WorkbenchApp.launch(WindowCourse.included(), arguments.toArray(String[]::new));
             return ExitCode.OK;
         } catch (RuntimeException | LinkageError e) {
             var cause = Throwables.getRootCause(e);

@@ -51,12 +51,15 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                                             ? feedback.withNamesOnly(level)
                                             : feedback.withCounterexample(level));
                     return LevelOutcome.withPartialCredit(
-                            0,
-                            bugCount,
-                            "The claims must hold for a correct protocol, but the result is: "
-                                    + outcome.message(),
-                            outcome.hint(),
-                            outcome.detail());
+                                    0,
+                                    bugCount,
+                                    "The claims must hold for a correct protocol, but the result"
+                                            + " is: "
+                                            + outcome.message(),
+                                    outcome.hint(),
+                                    outcome.detail())
+                            .withCounterexample(
+                                    model.equals(submittedModel) ? outcome.counterexample() : null);
                 }
             }
         }

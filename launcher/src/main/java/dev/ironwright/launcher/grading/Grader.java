@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /// Grades each submission in a separate JVM, which is killed if it exceeds the time limit.
 public final class Grader {
@@ -56,6 +57,12 @@ public final class Grader {
     ///
     /// @throws LabException if the lab is invalid
     public Grade grade(Submission submission) throws IOException {
+        return grade(submission, _ -> {});
+    }
+
+    /// Grades a submission, and passes the outcomes so far to a listener after each level.
+    public Grade grade(Submission submission, Consumer<List<LevelOutcome>> progressListener)
+            throws IOException {
         long startNanos = System.nanoTime();
         var outcomes = new ArrayList<LevelOutcome>();
         if (isStopped) {
@@ -67,7 +74,7 @@ public final class Grader {
             outcomes.add(
                     LevelOutcome.incompleteSubmission(submission.problemsByFileName().values()));
         } else {
-            outcomes.addAll(gradeInChildProcess(submission));
+            outcomes.addAll(gradeInChildProcess(submission, progressListener));
         }
         for (var outcome : outcomes) {
             if (outcome.verdict().equals(LevelOutcome.VERDICT_INVALID_LAB)) {
@@ -82,7 +89,9 @@ public final class Grader {
         return new Grade(lab, submission, outcomes, gradingTime);
     }
 
-    private List<LevelOutcome> gradeInChildProcess(Submission submission) throws IOException {
+    private List<LevelOutcome> gradeInChildProcess(
+            Submission submission, Consumer<List<LevelOutcome>> progressListener)
+            throws IOException {
         var workFolder = Files.createTempDirectory("ironwright-grade");
         try {
             var builder =
@@ -94,7 +103,7 @@ public final class Grader {
                 if (isStopped) {
                     kill(process);
                 }
-                return collectOutcomes(process, submission);
+                return collectOutcomes(process, submission, progressListener);
             } finally {
                 kill(process);
                 runningProcesses.remove(process);
@@ -104,9 +113,10 @@ public final class Grader {
         }
     }
 
-    private List<LevelOutcome> collectOutcomes(Process process, Submission submission)
+    private List<LevelOutcome> collectOutcomes(
+            Process process, Submission submission, Consumer<List<LevelOutcome>> progressListener)
             throws IOException {
-        var outcomeReader = new FutureTask<>(() -> readOutcomes(process));
+        var outcomeReader = new FutureTask<>(() -> readOutcomes(process, progressListener));
         Thread.ofVirtual().start(outcomeReader);
         sendRequest(process, submission);
         var timedOut = !endsInTime(process);
@@ -170,13 +180,15 @@ public final class Grader {
         }
     }
 
-    private static List<LevelOutcome> readOutcomes(Process process) {
+    private static List<LevelOutcome> readOutcomes(
+            Process process, Consumer<List<LevelOutcome>> progressListener) {
         var outcomes = new ArrayList<LevelOutcome>();
         try (var processOutput = process.inputReader(StandardCharsets.UTF_8)) {
             for (var line = processOutput.readLine();
                     line != null;
                     line = processOutput.readLine()) {
                 outcomes.add(GradingRequest.decodeOutcome(line));
+                progressListener.accept(List.copyOf(outcomes));
             }
         } catch (IOException | JsonParseException _) {
             // The process was killed while writing. Keep the outcomes read so far.

@@ -53,7 +53,7 @@ public record LabLevel(
                         ? "the default bounds"
                         : Joiner.on(", ").withKeyValueSeparator("=").join(bounds);
         var message = "With %s: %s".formatted(boundsText, outcome.message());
-        return new LevelOutcome(outcome.verdict(), message, outcome.hint(), outcome.detail());
+        return outcome.withMessage(message);
     }
 
     /// Applies the level's limits to a plan.

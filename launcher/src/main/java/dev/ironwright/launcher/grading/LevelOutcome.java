@@ -1,5 +1,12 @@
 package dev.ironwright.launcher.grading;
 
+import dev.ironwright.invariants.itf.PortableTrace;
+import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.protocols.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,8 +19,15 @@ import java.util.List;
 /// @param detail the counterexample or compiler errors; empty for hidden claims
 /// @param done the number of parts passed, for partial credit
 /// @param parts the total number of parts
+/// @param counterexample the trace in `detail`, if the student's model can replay it
 public record LevelOutcome(
-        String verdict, String message, String hint, List<String> detail, int done, int parts) {
+        String verdict,
+        String message,
+        String hint,
+        List<String> detail,
+        int done,
+        int parts,
+        @Nullable PortableTrace counterexample) {
 
     /// The only model-checking verdict that earns points.
     static final String VERDICT_HOLDS = "holds";
@@ -38,6 +52,12 @@ public record LevelOutcome(
 
     public LevelOutcome {
         detail = List.copyOf(detail);
+    }
+
+    /// Creates an outcome without a counterexample.
+    LevelOutcome(
+            String verdict, String message, String hint, List<String> detail, int done, int parts) {
+        this(verdict, message, hint, detail, done, parts, null);
     }
 
     /// Creates an outcome without partial credit.
@@ -70,7 +90,28 @@ public record LevelOutcome(
     }
 
     LevelOutcome withoutHint() {
-        return new LevelOutcome(verdict, message, "", detail, done, parts);
+        return new LevelOutcome(verdict, message, "", detail, done, parts, counterexample);
+    }
+
+    LevelOutcome withMessage(String newMessage) {
+        return new LevelOutcome(verdict, newMessage, hint, detail, done, parts, counterexample);
+    }
+
+    LevelOutcome withCounterexample(@Nullable PortableTrace trace) {
+        return new LevelOutcome(verdict, message, hint, detail, done, parts, trace);
+    }
+
+    /// Attaches the first trace of the feedback on an instance, if there is one.
+    LevelOutcome withFirstTraceOf(ReportDocument feedback, Instance instance) {
+        for (var block : feedback.body()) {
+            if (block instanceof DocumentBlock.FullTrace fullTrace) {
+                return withCounterexample(PortableTrace.of(fullTrace.trace(), instance));
+            }
+            if (block instanceof DocumentBlock.TraceLink traceLink) {
+                return withCounterexample(PortableTrace.of(traceLink.trace(), instance));
+            }
+        }
+        return this;
     }
 
     List<String> feedbackLines() {
@@ -94,7 +135,7 @@ public record LevelOutcome(
     }
 
     /// Returns the share of a level's points that this outcome earns, rounded down.
-    int earnedPoints(int maxPoints) {
+    public int earnedPoints(int maxPoints) {
         return hasPassed() ? maxPoints : Math.toIntExact((long) maxPoints * done / parts);
     }
 }

@@ -26,7 +26,11 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
         checkResult.goalObstacles().forEach(counterexamples::addGoalObstacle);
         var verdictSentence = new VerdictSentence(report).fullSentence().toString();
         return new LevelOutcome(
-                verdict.label(), verdictSentence, hint(level, verdict), render(documentBuilder));
+                        verdict.label(),
+                        verdictSentence,
+                        hint(level, verdict),
+                        render(documentBuilder))
+                .withFirstTraceOf(documentBuilder.build(), report.instance());
     }
 
     /// Returns the feedback for walks that found a failure or ran out of time.
@@ -42,7 +46,11 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
                 .addCounterexample(
                         verdict, "Counterexample from a random walk", walkReport.shrunkFrom());
         return new LevelOutcome(
-                summary.verdict(), summary.message(), summary.hint(), render(documentBuilder));
+                        summary.verdict(),
+                        summary.message(),
+                        summary.hint(),
+                        render(documentBuilder))
+                .withFirstTraceOf(documentBuilder.build(), simulation.instance());
     }
 
     private static List<String> render(DocumentBuilder documentBuilder) {

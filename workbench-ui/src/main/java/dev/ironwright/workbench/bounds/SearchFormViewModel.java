@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
@@ -93,6 +94,15 @@ public final class SearchFormViewModel {
                     new SavedInput(bounds.textsByBound(), claimSelection.deselectedNames()));
         }
         isFormFilled = false;
+    }
+
+    /// Uses an instance's bounds when its model is next opened, instead of any entered earlier.
+    public void suggestBounds(String suggestedModelName, Instance instance) {
+        var boundTexts = new HashMap<String, String>();
+        ModelDescriptions.boundValues(instance)
+                .forEach((name, value) ->
+                        boundTexts.put(name, ModelDescriptions.formatBoundValue(value)));
+        savedInputsByModel.put(suggestedModelName, new SavedInput(boundTexts, Set.of()));
     }
 
     /// Fills the form, keeping what the user put in for the same model.

@@ -6,6 +6,7 @@ import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import javafx.beans.value.ObservableValue;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The callbacks and diagrams that the main window supplies to the Explore page.
 ///
@@ -18,5 +19,6 @@ public record ExploreContext(
         ObservableValue<Boolean> isModelOutdated,
         Runnable onRestart,
         Runnable onReplay,
+        Consumer<String> onShowClaimSource,
         Command searchFromHereCommand,
         List<Diagram> alternativeDiagrams) {}

@@ -9,6 +9,7 @@ import dev.ironwright.workbench.explore.ShortestPathViewModel.SearchStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.run.ViolatedClaim;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -25,6 +26,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The Explore page's status area: violated claims, reached goals, notes, search results and
 /// errors.
@@ -42,6 +44,7 @@ final class ExploreStatusView extends VBox {
     private final ObservableValue<Boolean> isModelOutdated;
     private final Runnable onRestart;
     private final Runnable onReplay;
+    private final Consumer<String> onShowClaimSource;
 
     /// @param isModelOutdated whether the model or bounds have changed since the exploration began
     /// @param onRestart restarts with the current model
@@ -50,7 +53,9 @@ final class ExploreStatusView extends VBox {
             ExploreViewModel viewModel,
             ObservableValue<Boolean> isModelOutdated,
             Runnable onRestart,
-            Runnable onReplay) {
+            Runnable onReplay,
+            Consumer<String> onShowClaimSource) {
+        this.onShowClaimSource = onShowClaimSource;
         this.viewModel = viewModel;
         this.isModelOutdated = isModelOutdated;
         this.onRestart = onRestart;
@@ -297,13 +302,21 @@ final class ExploreStatusView extends VBox {
                                             String.join(
                                                     "   ", formatter.formatArguments(it.tuple())))
                                     .orElse("");
-                    var text = it.property() + " is violated here";
+                    var text = describeViolation(it.property());
                     var statusRow = createStatusRow(Feather.X_OCTAGON, text, "standing-bad");
                     var argumentsLabel = new Label(claimArguments);
                     argumentsLabel.getStyleClass().add("standing-evidence");
                     argumentsLabel.setMinWidth(0);
                     argumentsLabel.setTooltip(Buttons.createTooltip(claimArguments));
                     statusRow.getChildren().add(argumentsLabel);
+                    if (!viewModel.presentationModeProperty().get()) {
+                        statusRow
+                                .getChildren()
+                                .add(
+                                        Buttons.linkButton(
+                                                "Show in the source",
+                                                () -> onShowClaimSource.accept(it.property())));
+                    }
                     statusRows.add(statusRow);
                 });
         if (claimResults.violations().size() > MAX_VIOLATIONS_SHOWN) {
@@ -318,6 +331,16 @@ final class ExploreStatusView extends VBox {
                             "Also violated: " + String.join(", ", otherViolatedClaims),
                             "standing-bad"));
         }
+    }
+
+    private String describeViolation(String claimName) {
+        return viewModel
+                        .configuredModel()
+                        .flatMap(model -> new ViolatedClaim(model, claimName).quotedComment())
+                        .map(comment -> comment + ": ")
+                        .orElse("")
+                + claimName
+                + " is violated here";
     }
 
     private static HBox createStatusRow(Feather icon, String text, String styleClass) {

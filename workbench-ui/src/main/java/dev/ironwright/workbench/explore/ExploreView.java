@@ -80,7 +80,8 @@ public final class ExploreView extends StackPane {
                                 viewModel,
                                 context.isModelOutdated(),
                                 context.onRestart(),
-                                context.onReplay()));
+                                context.onReplay(),
+                                context.onShowClaimSource()));
         VBox.setVgrow(hostsView, Priority.ALWAYS);
         sidebar.getItems().setAll(actionsPane, new ExplorationTreeView(viewModel));
         sidebar.setMinWidth(230);

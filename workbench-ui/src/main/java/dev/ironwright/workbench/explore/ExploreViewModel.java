@@ -311,7 +311,7 @@ public final class ExploreViewModel {
         return bugHuntMode;
     }
 
-    private void clearSession() {
+    void clearSession() {
         isLoadingSession = true;
         playback.pause();
         playback.onPositionChanged();

@@ -250,6 +250,12 @@ public final class ScenarioViewModel {
         });
     }
 
+    /// Opens a bundled scenario, hiding the current exploration while it loads.
+    public void replaceExploration(String scenarioName, String scenarioText) {
+        exploreViewModel.clearSession();
+        openScenario(scenarioName, scenarioText);
+    }
+
     /// Opens a bundled scenario.
     ///
     /// @param scenarioName the scenario's command-line name

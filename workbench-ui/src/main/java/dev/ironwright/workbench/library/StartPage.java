@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.library;
 
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -14,7 +15,7 @@ import javafx.scene.layout.VBox;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The page shown before a model is open, with New, Open and a few built-in examples.
+/// The page shown before a model is open, with New, Open, examples and the course.
 public final class StartPage extends ScrollPane {
 
     private record ExampleModel(String modelNameOrPath, String title, String description) {}
@@ -50,7 +51,8 @@ public final class StartPage extends ScrollPane {
     public StartPage(
             List<Button> actionButtons,
             Consumer<String> onExploreModel,
-            Consumer<String> onOpenModel) {
+            Consumer<String> onOpenModel,
+            Node lessonList) {
         var buttonPane = new FlowPane(8, 8);
         buttonPane.getChildren().addAll(actionButtons);
         var titleBox =
@@ -73,7 +75,8 @@ public final class StartPage extends ScrollPane {
                                 "Check a small model",
                                 "Read the source, then press F5 to check every reachable state.",
                                 SMALL_MODEL_EXAMPLES,
-                                onOpenModel));
+                                onOpenModel),
+                        lessonList);
         contentColumn.getStyleClass().add("start-column");
         contentColumn.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         contentColumn.setMinHeight(USE_PREF_SIZE);

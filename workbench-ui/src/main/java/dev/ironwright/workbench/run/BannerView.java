@@ -6,6 +6,7 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.binding.Bindings;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -20,6 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Displays the current status or verdict above the page, coloured by severity.
 public final class BannerView extends HBox {
@@ -27,6 +29,7 @@ public final class BannerView extends HBox {
     /// Warnings that need more height than this scroll.
     private static final double MAX_WARNINGS_HEIGHT = 60;
 
+    private final Label claimLabel = wrappingLabel("banner-claim");
     private final Label headlineLabel = wrappingLabel("banner-headline");
     private final Label detailLabel = wrappingLabel("banner-detail");
     private final Label monospacedLabel = wrappingLabel("banner-evidence");
@@ -34,6 +37,7 @@ public final class BannerView extends HBox {
     private final ScrollPane warningsPane = new ScrollPane(warningsLabel);
     private final StackPane iconHolder = new StackPane();
     private Severity severity = Severity.NEUTRAL;
+    private boolean showsValues = true;
 
     /// Prevents garbage collection, because the observed properties hold the model only
     /// weakly.
@@ -54,13 +58,27 @@ public final class BannerView extends HBox {
         warningsPane
                 .prefHeightProperty()
                 .bind(Bindings.min(warningsLabel.heightProperty().add(2), MAX_WARNINGS_HEIGHT));
-        var labelColumn = new VBox(2, headlineLabel, detailLabel, monospacedLabel, warningsPane);
+        var labelColumn =
+                new VBox(2, claimLabel, headlineLabel, detailLabel, monospacedLabel, warningsPane);
         labelColumn.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(labelColumn, Priority.ALWAYS);
         getChildren().addAll(iconHolder, labelColumn);
         getChildren().addAll(buttons);
         iconHolder.getChildren().setAll(severityIcon(severity));
         viewModel.banner().subscribe(this::showBanner);
+    }
+
+    /// Shows the comment of a violated claim above the headline, or removes it.
+    public void setViolatedComment(Optional<String> quotedComment) {
+        setOptionalText(claimLabel, quotedComment.map(text -> text + " is violated").orElse(""));
+        headlineLabel.pseudoClassStateChanged(
+                PseudoClass.getPseudoClass("secondary"), quotedComment.isPresent());
+    }
+
+    /// Shows or hides the monospaced values, which can take several lines.
+    public void setValuesShown(boolean isShown) {
+        showsValues = isShown;
+        Panes.setShown(monospacedLabel, isShown && !monospacedLabel.getText().isEmpty());
     }
 
     private static Label wrappingLabel(String styleClass) {
@@ -77,6 +95,7 @@ public final class BannerView extends HBox {
         warningsLabel.setText(banner.warnings());
         Panes.setShown(warningsPane, !banner.warnings().isEmpty());
         setOptionalText(monospacedLabel, banner.monospacedText());
+        setValuesShown(showsValues);
         monospacedLabel.setTooltip(Buttons.createTooltip(banner.monospacedText()));
         getStyleClass()
                 .removeAll(Arrays.stream(Severity.values()).map(BannerView::styleClass).toList());

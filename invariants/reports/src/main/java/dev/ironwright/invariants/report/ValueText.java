@@ -3,6 +3,10 @@ package dev.ironwright.invariants.report;
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.PacketCopies;
+import dev.ironwright.protocols.Packets;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +24,16 @@ public final class ValueText {
 
     /// Formats a value. A host is shown with its state.
     public static String of(@Nullable Object value) {
-        return value instanceof At<?>(var hostId, var state)
-                ? hostId + " " + of(state)
-                : formatTree(ValueTrees.of(value));
+        return switch (value) {
+            case At<?>(var hostId, var state) -> hostId + " " + of(state);
+            case Change<?>(var hostId, var stateBefore, var stateAfter) ->
+                    hostId + " " + of(stateBefore) + " → " + of(stateAfter);
+            case Hosts<?> hosts ->
+                    hosts.stream().map(ValueText::of).collect(joining(", ", "[", "]"));
+            case Packets<?> packets -> of(packets.all());
+            case PacketCopies<?> packets -> of(packets.all());
+            case null, default -> formatTree(ValueTrees.of(value));
+        };
     }
 
     /// A message or an operation as in a call: `Promise(ballot=2)`, and `Ack` without parameters.

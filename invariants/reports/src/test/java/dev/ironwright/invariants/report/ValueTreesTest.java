@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
+import dev.ironwright.protocols.Packets;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +48,18 @@ class ValueTreesTest {
 
     private static final HostId A = new HostId("a", 0);
     private static final HostId B = new HostId("b", 1);
+
+    @Test
+    void claimArgumentsUseTheNotationOfStates() {
+        var hostState = new At<>(A, Optional.of(new Point(1, 2)));
+        var packets = List.of(new Packet<>(A, B, new Ack(3)));
+        assertEquals("[a0 (x=1, y=2)]", ValueText.of(new Hosts<>(List.of(hostState))));
+        assertEquals("[a0→b1 Ack[number=3]]", ValueText.of(new Packets<>(packets)));
+        assertEquals("[a0→b1 Ack[number=3]]", ValueText.of(new PacketCopies<>(packets)));
+        assertEquals(
+                "a0 (x=1, y=2) → (x=3, y=2)",
+                ValueText.of(new Change<>(A, new Point(1, 2), new Point(3, 2))));
+    }
 
     record Row(Object value, String shown) {}
 

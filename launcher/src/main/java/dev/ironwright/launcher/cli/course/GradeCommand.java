@@ -40,7 +40,8 @@ public final class GradeCommand implements Command {
             "Submissions will run with your permissions and no sandbox, because"
                     + " bubblewrap (bwrap) is missing or does not work. Install it to isolate"
                     + " them.";
-    private static final Duration DEFAULT_TIME_LIMIT = Duration.ofMinutes(2);
+    static final long DEFAULT_MEMORY_BYTES = 1L << 30;
+    static final Duration DEFAULT_TIME_LIMIT = Duration.ofMinutes(2);
 
     @Override
     public CommandSpec commandSpec() {
@@ -197,7 +198,7 @@ public final class GradeCommand implements Command {
                 parsedOptions
                         .stringValue("--memory")
                         .map(text -> OptionValueParser.parseMemoryBytes("--memory", text))
-                        .orElse(1L << 30);
+                        .orElse(DEFAULT_MEMORY_BYTES);
         var timeLimit = parsedOptions.durationValue("--max-time").orElse(DEFAULT_TIME_LIMIT);
         var sandbox = Sandbox.find();
         // Students who grade their own work need no protection from it.

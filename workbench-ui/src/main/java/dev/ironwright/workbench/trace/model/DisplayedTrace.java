@@ -10,6 +10,7 @@ import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.ViolatedClaim;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -93,6 +94,19 @@ public record DisplayedTrace(
             case LIVENESS_VIOLATED -> loopStartIndex.orElse(lastStateIndex) == lastStateIndex;
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR -> true;
         };
+    }
+
+    /// Returns the claim that this trace violates, which is the last word of its title.
+    public Optional<ViolatedClaim> violatedClaim() {
+        var claimName = title.substring(title.lastIndexOf(' ') + 1);
+        var isViolation =
+                outcome == TraceOutcome.VIOLATED || outcome == TraceOutcome.LIVENESS_VIOLATED;
+        return configuredModel
+                .loadedModel()
+                .model()
+                .claim(claimName)
+                .filter(_ -> isViolation)
+                .map(_ -> new ViolatedClaim(configuredModel, claimName));
     }
 
     /// Returns all traces of a check: the closest approaches to unreached goals, then the

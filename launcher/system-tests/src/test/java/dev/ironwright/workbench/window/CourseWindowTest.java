@@ -1,0 +1,260 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.launcher.cli.course.WindowCourse;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.ModelJar;
+import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.course.GradingState;
+import dev.ironwright.workbench.course.GradingState.Phase;
+import dev.ironwright.workbench.services.CourseService.Lesson;
+import dev.ironwright.workbench.source.CompilationState;
+import dev.ironwright.workbench.source.OpenFile;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.control.Button;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Uses the course with real keys and clicks, and with the launcher's grader.
+class CourseWindowTest {
+
+    private static final Path COURSE_FOLDER = Path.of("../../course").toAbsolutePath().normalize();
+    private static final Path SOLUTIONS_FOLDER = Path.of("../src/test/resources/course");
+    private static final WindowCourse COURSE = new WindowCourse(Optional.of(COURSE_FOLDER));
+
+    @TempDir private Path folder;
+
+    @Tag("integration")
+    @Test
+    void studentGoesFromTheStartPageToFullMarksInThePaxosLab() throws IOException {
+        var solution = Files.readString(SOLUTIONS_FOLDER.resolve("paxos/Rules.java"));
+        var workingCopy = folder.resolve("my paxos");
+        try (var window = openStartPage(Theme.LIGHT)) {
+            window.screenshot("course-start-page");
+            window.chooseFiles(workingCopy);
+            window.click("#lab-paxos");
+            awaitEditor(window, "Rules.java");
+            assertTrue(window.text().contains("gap 1 is open"));
+            assertTrue(Fx.call(() -> window.shows(".markdown")));
+            window.screenshot("course-lab-instructions");
+            assertTrue(Fx.call(() -> window.node(".source").getLayoutBounds().getWidth()) > 600);
+
+            replaceText(
+                    window,
+                    solution.replace(
+                            ".map(PaxosLab.Vote::value)\n" + " ".repeat(28) + ".orElse",
+                            ".map(vote -> self.wish()).orElse"));
+            window.click("#grade");
+            var failedGrade = awaitGrade(window);
+            assertTrue(failedGrade.levelResults().getFirst().hasPassed());
+            assertTrue(window.text("#level-2 .level-points").startsWith("0 of "));
+            assertTrue(window.text("#level-2 .level-hint").contains("voted in both ballots"));
+            window.screenshot("course-lab-failed");
+            window.click("#level-2 .level-counterexample");
+            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
+            assertFalse(window.text(".banner-evidence").contains("Optional["));
+            window.screenshot("course-counterexample");
+            window.click("#banner-source");
+            awaitEditor(window, "PaxosLab.java");
+
+            window.click(".lab-command");
+            awaitEditor(window, "Rules.java");
+            replaceText(window, solution);
+            assertTrue(window.text(".lab-summary").endsWith("before your last changes"));
+            window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.G);
+            window.await(
+                    window.model().course().lab().gradingStateProperty(),
+                    state -> state.phase() == Phase.RUNNING);
+            awaitGrade(window);
+            assertEquals("100 of 100 points", window.text(".lab-summary"));
+            window.screenshot("course-full-marks");
+
+            // The link now reopens the same copy without a dialog.
+            window.click("#page-start");
+            window.click("#lab-paxos");
+            awaitEditor(window, "Rules.java");
+            assertEquals(solution, window.text());
+            assertEquals(solution, Files.readString(workingCopy.resolve("handout/Rules.java")));
+            assertEquals(List.of(), window.notices().notices());
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void openedLabFolderStaysOpenForItsScenarioAndGradingCanBeCancelled() throws IOException {
+        var labFolder = folder.resolve("lock");
+        COURSE.createWorkingCopy(lesson("lock"), labFolder);
+        try (var window = openStartPage(Theme.DARK)) {
+            window.chooseFolder(labFolder);
+            window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.O);
+            awaitEditor(window, "HandOver.java");
+            window.screenshot("course-lab-dark");
+            window.click("#lab-file-handout-two-holders-scenario");
+            window.await(window.model().modelTitle(), "lock:ignores-epochs"::equals);
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+
+            // Both buttons fire in one event, so that the grader cannot finish in between.
+            var lab = window.model().course().lab();
+            Fx.run(() -> {
+                ((Button) window.node("#grade")).fire();
+                ((Button) window.node("#cancel-grading")).fire();
+            });
+            assertTrue(window.text(".lab-summary").startsWith("Cancelled after 0 of"));
+            awaitEditor(window, "HandOver.java");
+
+            window.click("#grade");
+            assertEquals(0, awaitGrade(window).earnedPoints());
+            window.screenshot("course-lab-failed-dark");
+            window.click("#level-1 .level-counterexample");
+            window.await(window.model().pageProperty(), Page.TRACE::equals);
+
+            window.click("#page-start");
+            window.click("#lesson-paxos");
+            window.await(window.model().modelTitle(), "paxos"::equals);
+            assertTrue(Fx.call(() -> window.model().explore().presentationModeProperty().get()));
+            assertEquals(Optional.empty(), Fx.call(() -> lab.labProperty().get()));
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void everyLessonOpensInPresentationModeWithItsModel() throws IOException {
+        try (var window = openStartPage(Theme.LIGHT)) {
+            var explore = window.model().explore();
+            for (var lesson : COURSE.lessons()) {
+                for (int part = 1; part <= lesson.presentedNames().size(); part++) {
+                    var previousTree = Fx.call(explore::explorationTree);
+                    window.click("#lesson-" + lesson.name() + (part == 1 ? "" : "-" + part));
+                    window.until(
+                            "the exploration of " + lesson.name(),
+                            () ->
+                                    explore.explorationTree().isPresent()
+                                            && !explore.explorationTree().equals(previousTree));
+                    assertTrue(Fx.call(() -> explore.presentationModeProperty().get()));
+                    assertEquals(
+                            Fx.call(() ->
+                                    explore.configuredModel().orElseThrow().modelNameOrPath()),
+                            Fx.call(() -> window.model().source().modelNameOrPathProperty().get()));
+                    window.press(KeyCode.SHIFT, KeyCode.F11);
+                    window.click("#page-start");
+                }
+            }
+            assertEquals(List.of(), window.notices().notices());
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void studentImportsTheirModelAndSavesTheScenarioThatIsGraded() throws IOException {
+        var modelJar = folder.resolve("anna.jar");
+        try (var jarStream = Files.newOutputStream(modelJar)) {
+            ModelJar.write(Loader.load("paxos:forgets-vote").sources().files(), jarStream);
+        }
+        var workingCopy = folder.resolve("hunt");
+        try (var window = openStartPage(Theme.LIGHT)) {
+            window.chooseFiles(workingCopy, modelJar);
+            window.click("#lab-broken-paxos");
+            clickButton(window, "Open your model");
+            window.await(window.model().modelTitle(), "own-model.jar"::equals);
+            var steps =
+                    Files.readAllLines(COURSE_FOLDER.resolve("broken-paxos/forgotten.scenario"))
+                            .stream()
+                            .filter(line -> line.matches("[a-z]+\\d: .*"))
+                            .limit(11)
+                            .toList();
+            window.chooseFiles(
+                    Files.writeString(
+                            workingCopy.resolve("steps.scenario"),
+                            "Steps\nmodel: own-model.jar\nset: lastBallot=2\n"
+                                    + String.join("\n", steps)));
+            window.press(KeyCode.CONTROL, KeyCode.O);
+            window.until("the steps", () -> window.model().explore().explorationTree().isPresent());
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+            clickButton(window, "Save Explore as found.scenario");
+            window.await(
+                    window.model().explore().scenario().statusMessageProperty(),
+                    message -> message.startsWith("Saved"));
+            window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.G);
+            assertEquals(100, awaitGrade(window).earnedPoints());
+            window.screenshot("course-own-model");
+        }
+    }
+
+    private static void clickButton(OpenWindow window, String text) {
+        window.until(
+                "the button " + text,
+                () -> {
+                    window.all(".lab-command")
+                            .forEach(button ->
+                                    button.setId(
+                                            ((Button) button).getText().equals(text)
+                                                    ? "wanted-button"
+                                                    : null));
+                    return window.shows("#wanted-button");
+                });
+        window.click("#wanted-button");
+    }
+
+    private static Lesson lesson(String name) throws IOException {
+        return COURSE.lessons().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static OpenWindow openStartPage(Theme theme) {
+        var window = new OpenWindow(theme, 1280, 800);
+        Fx.run(() -> window.model().course().install(COURSE));
+        window.until("the lessons", () -> window.shows("#lesson-paxos"));
+        return window;
+    }
+
+    private static void awaitEditor(OpenWindow window, String fileName) {
+        var source = window.model().source();
+        window.until(
+                "the editor with " + fileName,
+                () ->
+                        window.shows(".lab")
+                                && source.compilationStateProperty().get()
+                                        instanceof CompilationState.Ready
+                                && source.displayedFileProperty()
+                                        .get()
+                                        .map(OpenFile::shortName)
+                                        .equals(Optional.of(fileName)));
+    }
+
+    private static void replaceText(OpenWindow window, String text) {
+        Fx.run(() ->
+                Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text)));
+        window.clickInto(".code-area");
+        window.press(KeyCode.CONTROL, KeyCode.A);
+        window.press(KeyCode.CONTROL, KeyCode.V);
+        window.until("the pasted text", () -> window.text().equals(text));
+    }
+
+    private static GradingState awaitGrade(OpenWindow window) {
+        var state =
+                window.await(
+                        window.model().course().lab().gradingStateProperty(),
+                        it -> it.phase() == Phase.FINISHED || it.phase() == Phase.FAILED);
+        assertEquals("", state.failureMessage());
+        return state;
+    }
+}

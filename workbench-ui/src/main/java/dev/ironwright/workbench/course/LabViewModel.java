@@ -1,0 +1,189 @@
+package dev.ironwright.workbench.course;
+
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.itf.PortableTrace;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.workbench.course.GradingState.Phase;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.BackgroundJob;
+import dev.ironwright.workbench.services.CourseService;
+import dev.ironwright.workbench.services.CourseService.Lab;
+import dev.ironwright.workbench.services.CourseService.Level;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
+import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// The open lab and its grade.
+public final class LabViewModel {
+
+    private final BackendServices.ModelLoader modelLoader;
+    private final BackgroundJob<Void> readJob;
+    private final BackgroundJob<List<LevelResult>> gradingJob;
+    private final ReadOnlyObjectWrapper<Optional<Lab>> lab =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<GradingState> gradingState =
+            new ReadOnlyObjectWrapper<>(GradingState.NOT_STARTED);
+    private final ReadOnlyBooleanWrapper isGradeOutdated = new ReadOnlyBooleanWrapper();
+    private final BooleanBinding canGrade =
+            Bindings.createBooleanBinding(
+                    () -> lab.get().isPresent() && !isGrading(), lab, gradingState);
+    private CompletableFuture<Boolean> cancellation = new CompletableFuture<>();
+
+    /// The model as it was graded, in which counterexamples remain valid after later edits.
+    private CompletableFuture<Optional<Loaded>> gradedModel = new CompletableFuture<>();
+
+    private String gradedModelPath = "";
+
+    public LabViewModel(BackendServices.ModelLoader modelLoader, Threads threads) {
+        this.modelLoader = modelLoader;
+        readJob = new BackgroundJob<>(threads);
+        gradingJob = new BackgroundJob<>(threads);
+    }
+
+    public ReadOnlyObjectProperty<Optional<Lab>> labProperty() {
+        return lab.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<GradingState> gradingStateProperty() {
+        return gradingState.getReadOnlyProperty();
+    }
+
+    /// True if the lab's files have changed since they were graded.
+    public ReadOnlyBooleanProperty gradeOutdatedProperty() {
+        return isGradeOutdated.getReadOnlyProperty();
+    }
+
+    public BooleanBinding canGrade() {
+        return canGrade;
+    }
+
+    public boolean isGrading() {
+        return gradingState.get().phase() == Phase.RUNNING;
+    }
+
+    /// Opens a lab, keeping its grade if it is already open.
+    public void open(CourseService course, Path labFolder) {
+        if (lab.get().filter(openLab -> openLab.folder().equals(labFolder)).isEmpty()) {
+            close();
+            readJob.start(() -> course.readLab(labFolder), newLab -> lab.set(Optional.of(newLab)));
+        }
+    }
+
+    public void close() {
+        readJob.discardRun();
+        cancelGrading();
+        gradingState.set(GradingState.NOT_STARTED);
+        lab.set(Optional.empty());
+    }
+
+    public void markGradeOutdated() {
+        isGradeOutdated.set(true);
+    }
+
+    /// Grades the open lab's files as they are saved on disk.
+    public void grade(CourseService course) {
+        if (!canGrade.get()) {
+            return;
+        }
+        var gradedLab = lab.get().orElseThrow();
+        var modelPath = course.modelPathOf(gradedLab.folder()).toString();
+        var runCancellation = new CompletableFuture<Boolean>();
+        var runModel = new CompletableFuture<Optional<Loaded>>();
+        cancellation = runCancellation;
+        gradedModel = runModel;
+        gradedModelPath = modelPath;
+        isGradeOutdated.set(false);
+        gradingState.set(new GradingState(Phase.RUNNING, List.of()));
+        gradingJob.<List<LevelResult>>start(
+                (_, progressListener) -> {
+                    runModel.complete(tryLoad(modelPath));
+                    return course.grade(gradedLab, runCancellation, progressListener);
+                },
+                results -> gradingState.set(new GradingState(Phase.RUNNING, results)),
+                results -> gradingState.set(new GradingState(Phase.FINISHED, results)),
+                failure ->
+                        gradingState.set(
+                                new GradingState(
+                                        Phase.FAILED,
+                                        List.of(),
+                                        String.valueOf(failure.getMessage()))));
+    }
+
+    private Optional<Loaded> tryLoad(String modelPath) {
+        try {
+            return Optional.of(modelLoader.open(modelPath));
+        } catch (LoadException | MistakeException _) {
+            // The grader reports these errors.
+            return Optional.empty();
+        }
+    }
+
+    /// Stops the grader, and keeps the results of the finished levels.
+    public void cancelGrading() {
+        if (isGrading()) {
+            gradingJob.discardRun();
+            cancellation.complete(true);
+            gradingState.set(new GradingState(Phase.CANCELLED, gradingState.get().levelResults()));
+        }
+    }
+
+    /// Returns the progress or the total points in one line.
+    public String summary() {
+        var state = gradingState.get();
+        var levels = lab.get().map(Lab::levels).orElse(List.of());
+        var maxPoints = formatCount(levels.stream().mapToInt(Level::maxPoints).sum(), "point");
+        int gradedCount = state.levelResults().size();
+        return switch (state.phase()) {
+            case NOT_STARTED -> "Not graded yet";
+            case RUNNING ->
+                    "Grading level %d of %d…"
+                            .formatted(Math.min(gradedCount + 1, levels.size()), levels.size());
+            case CANCELLED ->
+                    "Cancelled after %d of %s"
+                            .formatted(gradedCount, formatCount(levels.size(), "level"));
+            case FAILED -> "Grading failed: " + state.failureMessage();
+            case FINISHED -> state.earnedPoints() + " of " + maxPoints;
+        };
+    }
+
+    /// Replays a level's counterexample in the background.
+    ///
+    /// @param onReplayed receives the trace, or empty if the student's model does not allow it
+    public void replayCounterexample(
+            PortableTrace counterexample,
+            Consumer<Optional<DisplayedTrace>> onReplayed,
+            Consumer<Throwable> onFailure) {
+        var model = gradedModel.getNow(Optional.empty());
+        var modelPath = gradedModelPath;
+        gradingJob.addTask(
+                () -> model.flatMap(loadedModel -> replay(counterexample, loadedModel, modelPath)),
+                onReplayed,
+                onFailure);
+    }
+
+    private static Optional<DisplayedTrace> replay(
+            PortableTrace counterexample, Loaded loadedModel, String modelPath) {
+        var instance = counterexample.instantiate(loadedModel.model());
+        var configuredModel =
+                new ConfiguredModel(modelPath, loadedModel, instance, Plan.DEFAULT, "");
+        return counterexample.replay(instance).map(it -> DisplayedTrace.of(configuredModel, it));
+    }
+}
