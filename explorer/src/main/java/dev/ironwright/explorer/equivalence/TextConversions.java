@@ -11,16 +11,21 @@ import dev.ironwright.protocols.internal.collect.ValueOrder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Formatter;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +54,15 @@ final class TextConversions {
                     Comparable.class,
                     Preconditions.class,
                     Verify.class);
+
+    private static final Set<Class<?>> CONTAINER_INTERFACES =
+            Set.of(
+                    Collection.class,
+                    List.class,
+                    Set.class,
+                    Map.class,
+                    Optional.class,
+                    Stream.class);
 
     private final BytecodeIndex code;
     private final Set<Class<?>> holders;
@@ -124,21 +138,61 @@ final class TextConversions {
                     .map(code::load)
                     .anyMatch(this::mayHold);
         }
-        return IntStream.range(0, call.operandCount())
-                .filter(i -> mayHold(code.load(call.operandTypes().parameterType(i))))
-                .anyMatch(i -> call.site().origins(i).stream().anyMatch(this::mayBeHolder));
+        return anyOperandMayBeHolder(call, new HashSet<>());
     }
 
-    private boolean mayBeHolder(Site value) {
-        if (!value.is(Opcode.ANEWARRAY)) {
-            return mayHold(declaredType(value));
+    private boolean anyOperandMayBeHolder(Call call, Set<Site> visitedValues) {
+        return IntStream.range(0, call.operandCount())
+                .filter(i -> mayHold(code.load(call.operandTypes().parameterType(i))))
+                .anyMatch(i -> operandMayBeHolder(call.site(), i, visitedValues));
+    }
+
+    private boolean operandMayBeHolder(Site site, int position, Set<Site> visitedValues) {
+        return site.origins(position).stream().anyMatch(it -> mayBeHolder(it, visitedValues));
+    }
+
+    /// Follows a value back to its sources while its type is too general to decide.
+    private boolean mayBeHolder(Site value, Set<Site> visitedValues) {
+        if (!visitedValues.add(value) || !mayHold(declaredType(value))) {
+            return false;
         }
-        // The arguments of a varargs call are stored just before the array's only other use.
-        return value.uses().stream().filter(use -> !use.site().is(Opcode.AASTORE)).count() > 1
-                || value.uses().stream()
-                        .filter(use -> use.site().is(Opcode.AASTORE))
-                        .flatMap(store -> store.site().origins(2).stream())
-                        .anyMatch(element -> mayHold(declaredType(element)));
+        if (value.index() < 0) {
+            return parameterMayBeHolder(value, visitedValues);
+        }
+        if (value.is(Opcode.ANEWARRAY)) {
+            // The arguments of a varargs call are stored just before the array's only other use.
+            var stores =
+                    value.uses().stream().filter(use -> use.site().is(Opcode.AASTORE)).toList();
+            return value.uses().size() - stores.size() > 1
+                    || stores.stream()
+                            .anyMatch(it -> operandMayBeHolder(it.site(), 2, visitedValues));
+        }
+        var call = Call.at(value);
+        if (call != null && call.isDeferred()) {
+            return mayHold(code.load(call.functionType().returnType()));
+        }
+        return call == null
+                || !onlyRearrangesOperands(call)
+                || anyOperandMayBeHolder(call, visitedValues);
+    }
+
+    private boolean parameterMayBeHolder(Site parameter, Set<Site> visitedValues) {
+        var body = parameter.body();
+        int position = -1 - parameter.index();
+        return !body.has(AccessFlag.STATIC)
+                || code.callers(body).stream()
+                        .anyMatch(caller ->
+                                caller.isDeferred()
+                                        || operandMayBeHolder(
+                                                caller.site(), position, visitedValues));
+    }
+
+    /// Returns true if the result consists of the operands, their elements, and the results of
+    /// functions among them. The excluded methods fill a mutable object.
+    private boolean onlyRearrangesOperands(Call call) {
+        return CONTAINER_INTERFACES.contains(code.load(call.owner()))
+                && !Set.of("collect", "builder", "toArray", "mapMulti", "gather")
+                        .contains(call.name());
     }
 
     /// Returns the generic type of a value that a record's field or accessor produces, and

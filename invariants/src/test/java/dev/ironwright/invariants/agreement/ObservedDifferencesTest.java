@@ -57,6 +57,7 @@ class ObservedDifferencesTest {
                 }
                 static <T> T first(Iterable<T> all) { return all.iterator().next(); }
                 static <T> T same(T value) { return value; }
+                static String text(Object... parts) { return "" + List.of(parts); }
                 static <T> void fill(Collection<T> to, Collection<T> from) { to.addAll(from); }
                 static boolean note(List<Integer> log, int n) { return log.add(n); }
                 static <T> boolean all(Set<T> set, Predicate<T> test) {
