@@ -55,7 +55,12 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
     public record Member(int stepsLeft, Optional<HostId> friend, Optional<Colour> colour) {}
 
     /// The single host that is not symmetric.
-    public record Clerk(int stepsLeft, Set<HostId> heard, Optional<Colour> colour) {}
+    public record Clerk(int stepsLeft, Set<HostId> heard, Optional<Colour> colour) {
+        public Clerk {
+            // Dice prints arbitrary objects, so each insertion order would be a separate state.
+            heard = Set.copyOf(heard);
+        }
+    }
 
     /// The only message type.
     public record Word(int n, Optional<HostId> about, Optional<Colour> colour) implements Message {}
@@ -67,7 +72,7 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
             var all = ImmutableSet.<HostId>builder().addAll(acted).add(step.host()).build();
             var packet = step.received();
             return new Seen(
-                    all.size() > 2 ? Set.of() : all,
+                    all.size() > 2 ? Set.of() : Set.copyOf(all),
                     packet.isPresent() ? ((Word) packet.get().message()).colour() : last);
         }
     }
