@@ -73,6 +73,17 @@ final class Containers {
         return container.getClass().getName().startsWith("java.util.ImmutableCollections");
     }
 
+    /// Returns true if one container has a random order, and the other has none of its own
+    /// either. Symmetry reduction turns the former kind into the latter.
+    static boolean differOnlyInRandomOrder(Object first, Object second) {
+        return isJdkImmutable(first) && (isJdkImmutable(second) || isStable(second))
+                || isStable(first) && isJdkImmutable(second);
+    }
+
+    private static boolean isStable(Object container) {
+        return container instanceof StableSet<?> || container instanceof StableMap<?, ?>;
+    }
+
     static boolean isSorted(Class<?> type) {
         return SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
     }

@@ -223,7 +223,7 @@ public final class StateEquivalence extends Equivalence<Object> {
             }
             return true;
         }
-        boolean orderIsRandom = Containers.isJdkImmutable(a) && Containers.isJdkImmutable(b);
+        boolean orderIsRandom = Containers.differOnlyInRandomOrder(a, b);
         return (orderIsRandom || !observesOrder(a, first, field, isNested))
                 && haveIndistinguishableElements(first, second, field);
     }
