@@ -40,6 +40,7 @@ class JavaIdiomsTest {
                 "setup-methods",
                 "api-enums",
                 "tokens",
+                "library-containers",
                 "generics",
                 "nested-messages",
                 "nested-roles",

@@ -77,6 +77,8 @@ final class CodecExpressions {
                                     writerFunction(writerName, elementEncoding));
             case Encoding.ModelType(var type) ->
                     "write%s(%s, %s)".formatted(methodSuffix(type), writerName, valueExpression);
+            case Encoding.LibraryValue library ->
+                    writeEntries(writerName, valueExpression, library);
             case Encoding.SelfSerializing _ ->
                     "%s.string(%s.save())".formatted(writerName, valueExpression);
         };
@@ -91,9 +93,51 @@ final class CodecExpressions {
                     Encoding.Nullable _,
                     Encoding.CollectionValue _,
                     Encoding.MapValue _,
+                    Encoding.LibraryValue _,
                     Encoding.SelfSerializing _ ->
                     writerLambda(nestedParameterName(writerName, "out"), encoding);
         };
+    }
+
+    private String writeEntries(
+            String writerName, String valueExpression, Encoding.LibraryValue encoding) {
+        var entryKind = encoding.container().entryKind();
+        var entryWriter = nestedParameterName(writerName, "out");
+        var entryName = entryWriter.replace("out", "each");
+        var statements = new StringBuilder();
+        for (int i = 0; i < encoding.partEncodings().size(); i++) {
+            var part = entryName + entryKind.partCalls().get(i);
+            statements
+                    .append(writeStatement(entryWriter, part, encoding.partEncodings().get(i)))
+                    .append("; ");
+        }
+        return "%s.list(%s%s, (%s, %s) -> { %s})"
+                .formatted(
+                        writerName,
+                        valueExpression,
+                        entryKind.listingCall(),
+                        entryWriter,
+                        entryName,
+                        statements);
+    }
+
+    private String readEntries(String readerName, Encoding.LibraryValue encoding) {
+        var container = encoding.container();
+        var entryReader = nestedParameterName(readerName, "in");
+        var parts =
+                encoding.partEncodings().stream()
+                        .map(part -> readExpression(entryReader, part))
+                        .collect(Collectors.joining(", "));
+        int minEntryBytes =
+                encoding.partEncodings().stream().mapToInt(Encoding::minEncodedBytes).sum();
+        var entries =
+                "%s.list(%d, %s -> %s)"
+                        .formatted(
+                                readerName,
+                                minEntryBytes,
+                                entryReader,
+                                container.entryKind().factory().formatted(parts));
+        return container.factory().formatted(entries);
     }
 
     private String writerLambda(String writerName, Encoding encoding) {
@@ -143,6 +187,7 @@ final class CodecExpressions {
                             ? "%s.nested(%s::read%s)"
                                     .formatted(readerName, codecClassName, methodSuffix(type))
                             : "read%s(%s)".formatted(methodSuffix(type), readerName);
+            case Encoding.LibraryValue library -> readEntries(readerName, library);
             case Encoding.SelfSerializing(var type) ->
                     "%s.restored(%s.string())".formatted(shortClassName(type), readerName);
         };
@@ -186,6 +231,7 @@ final class CodecExpressions {
                     Encoding.Nullable _,
                     Encoding.CollectionValue _,
                     Encoding.MapValue _,
+                    Encoding.LibraryValue _,
                     Encoding.SelfSerializing _,
                     Encoding.ModelType _ ->
                     nestedParameterName(readerName, "in")

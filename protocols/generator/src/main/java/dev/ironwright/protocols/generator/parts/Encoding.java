@@ -27,6 +27,10 @@ sealed interface Encoding {
     record MapValue(Class<?> type, Encoding keyEncoding, Encoding valueEncoding)
             implements Encoding {}
 
+    /// The encoding of a library's container as the list of its entries.
+    record LibraryValue(LibraryContainer container, List<Encoding> partEncodings)
+            implements Encoding {}
+
     /// The encoding of a model record or sealed type, which has its own codec methods.
     record ModelType(TypeToken<?> type) implements Encoding {}
 
@@ -40,7 +44,7 @@ sealed interface Encoding {
             case Primitive(var _, var minEncodedBytes) -> minEncodedBytes;
             case EnumValue _ -> 2;
             case OptionalValue _, Nullable _, ModelType _ -> 1;
-            case CollectionValue _, MapValue _, SelfSerializing _ -> 4;
+            case CollectionValue _, MapValue _, LibraryValue _, SelfSerializing _ -> 4;
         };
     }
 
@@ -55,6 +59,7 @@ sealed interface Encoding {
             case Primitive _, EnumValue _, ModelType _, SelfSerializing _ -> List.of();
             case OptionalValue(var elementEncoding) -> List.of(elementEncoding);
             case Nullable(var elementEncoding) -> List.of(elementEncoding);
+            case LibraryValue(var _, var partEncodings) -> partEncodings;
             case CollectionValue(var _, var elementEncoding) -> List.of(elementEncoding);
             case MapValue(var _, var keyEncoding, var valueEncoding) ->
                     List.of(keyEncoding, valueEncoding);

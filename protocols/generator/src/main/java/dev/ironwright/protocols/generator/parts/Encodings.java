@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Selects the binary encoding for a Java type.
 final class Encodings {
@@ -49,6 +50,14 @@ final class Encodings {
         }
         if (rawType == Optional.class) {
             return new Encoding.OptionalValue(typeArgumentEncoding(type, 0, componentName));
+        }
+        var container = LibraryContainer.of(rawType);
+        if (container.isPresent()) {
+            return new Encoding.LibraryValue(
+                    container.get(),
+                    IntStream.range(0, rawType.getTypeParameters().length)
+                            .mapToObj(i -> typeArgumentEncoding(type, i, componentName))
+                            .toList());
         }
         if (Collection.class.isAssignableFrom(rawType)) {
             return new Encoding.CollectionValue(

@@ -163,7 +163,8 @@ final class HostFile {
         var stateParameterName = Names.pick(fieldNames(dependencyFields()), "state", "whole");
         var arguments =
                 new ArrayList<>(dependencyFields().stream().map(GeneratedField::name).toList());
-        stateFields.forEach(field -> arguments.add(stateParameterName + "." + field.name() + "()"));
+        stateFields.forEach(field ->
+                arguments.add(hostCode.role().storedValue(stateParameterName, field.name())));
         return "private %s(%s, %s %s) {\n    this(%s);\n}"
                 .formatted(
                         role.host(),

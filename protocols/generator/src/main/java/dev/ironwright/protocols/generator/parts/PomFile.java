@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.parts;
 
 import java.util.Collection;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Generates a project's `pom.xml`.
 ///
@@ -27,8 +28,9 @@ record PomFile(
     }
 
     private boolean usesLibrary(String packagePrefix) {
-        return sourceTexts.stream()
-                .anyMatch(sourceText -> sourceText.contains("import " + packagePrefix));
+        // A string literal that starts with the package's name is not a use.
+        var usage = Pattern.compile("(?<!\")" + Pattern.quote(packagePrefix + "."));
+        return sourceTexts.stream().anyMatch(sourceText -> usage.matcher(sourceText).find());
     }
 
     private static final String GUAVA_DEPENDENCY =

@@ -114,7 +114,7 @@ final class SampleValues {
             case Encoding.Nullable(var elementEncoding) ->
                     sampleFor(elementEncoding, seed, nestingDepth);
             case Encoding.ModelType(var type) -> sampleModelType(type, seed, nestingDepth);
-            case Encoding.SelfSerializing _ -> Optional.empty();
+            case Encoding.SelfSerializing _, Encoding.LibraryValue _ -> Optional.empty();
             case Encoding.CollectionValue(var type, var elementEncoding) ->
                     Optional.of(
                             new SampleCollections(layout)

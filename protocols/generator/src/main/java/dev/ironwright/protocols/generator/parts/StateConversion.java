@@ -135,7 +135,8 @@ record StateConversion(HostCode hostCode, TypeNames typeNames, ModelSource model
         var assignments =
                 role.fields().stream()
                         .map(fieldName ->
-                                "    this.%s = next.%s();".formatted(fieldName, fieldName))
+                                "    this.%s = %s;"
+                                        .formatted(fieldName, role.storedValue("next", fieldName)))
                         .collect(Collectors.joining("\n"));
         return "private void become(%s next) {\n%s\n}".formatted(role.stateType(), assignments);
     }

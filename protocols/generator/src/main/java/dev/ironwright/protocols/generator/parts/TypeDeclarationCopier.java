@@ -15,6 +15,7 @@ import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
 import dev.ironwright.protocols.generator.steps.HostMembers;
 import dev.ironwright.protocols.generator.steps.Role;
+import dev.ironwright.protocols.generator.steps.StoredFields;
 import dev.ironwright.protocols.generator.steps.TypeNames;
 
 import java.util.Arrays;
@@ -130,7 +131,10 @@ record TypeDeclarationCopier(
                             ? ""
                             : modifier.getKeyword().asString());
         }
-        return Nodes.same(node, type.node()) ? Optional.empty() : typeNames.replace(node);
+        return Nodes.same(node, type.node())
+                ? Optional.empty()
+                : StoredFields.appendReader(type, node, typeNames)
+                        .or(() -> typeNames.replace(node));
     }
 
     /// Returns whether `name` is the name in a constructor declaration of the given record.

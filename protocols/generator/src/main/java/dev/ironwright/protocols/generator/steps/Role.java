@@ -68,6 +68,14 @@ public record Role(
         return hasFields() ? state.componentNames() : List.of(whole);
     }
 
+    /// Returns the expression with which the host class reads a field of a state record. It
+    /// bypasses a custom accessor, which may return another value.
+    public String storedValue(String stateVariable, String fieldName) {
+        boolean hasCustomAccessor =
+                state.methods().stream().anyMatch(it -> SyntaxPatterns.isAccessor(it, fieldName));
+        return stateVariable + "." + fieldName + (hasCustomAccessor ? "" : "()");
+    }
+
     /// Returns the name of the state type as written outside the generated class.
     public String stateTypeOutside() {
         return hasFields() ? host + "." + stateType : stateType;

@@ -258,7 +258,9 @@ public final class TypeNames implements Edits.Rule {
         }
         var name = useMember(symbol, reference);
         if (isQualified) {
-            return isRecordField(symbol, reference) ? name + "()" : name;
+            return isRecordField(symbol, reference)
+                    ? StoredFields.readerName(symbol.owner().orElseThrow(), symbol, model) + "()"
+                    : name;
         }
         var isStatic = symbol.isStatic() || symbol.owner().filter(model::isHome).isPresent();
         return isStatic && !isCaseLabel(symbol, reference) ? staticName(symbol, reference) : name;
@@ -303,7 +305,7 @@ public final class TypeNames implements Edits.Rule {
                 .isPresent();
     }
 
-    private static boolean hasCustomAccessor(Symbol record, Symbol field) {
+    static boolean hasCustomAccessor(Symbol record, Symbol field) {
         return record.members()
                 .flatMap(member -> member.declaration().stream())
                 .anyMatch(node ->
