@@ -40,6 +40,14 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- The reference explorer and the source generator. -->
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-explorer</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-workbench-ui</artifactId>

@@ -11,10 +11,10 @@ import com.google.common.math.Quantiles;
 
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.RandomSource;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.RandomSource;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Model;

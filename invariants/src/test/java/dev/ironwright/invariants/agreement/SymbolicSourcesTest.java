@@ -5,7 +5,7 @@ import static dev.ironwright.invariants.agreement.SymbolicAgreement.assertAgreem
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.fixtures.RandomSource;
+import dev.ironwright.explorer.reference.RandomSource;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
