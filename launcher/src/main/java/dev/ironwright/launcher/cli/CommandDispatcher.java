@@ -182,7 +182,7 @@ public final class CommandDispatcher {
     }
 
     /// Returns the command names in the order of the help text.
-    static List<String> commandNames() {
+    public static List<String> commandNames() {
         return List.copyOf(COMMAND_FACTORIES.keySet());
     }
 
