@@ -69,6 +69,7 @@ final class MainMenu extends MenuBar {
                         commands.navigationCommands().allCommands(),
                         commands.navigationCommands().playbackCommands(),
                         List.of(modelCommands.toggleBugHunt())));
+        addSubmenu("Hosts", commands.navigationCommands().hostCommands().allCommands());
         addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());
         addSubmenu("Events", commands.navigationCommands().faultCommands().storyCommands());
         addMenu("_Help", List.of(List.of(modelCommands.openManual())));

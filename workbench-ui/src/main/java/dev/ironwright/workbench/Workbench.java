@@ -3,6 +3,7 @@ package dev.ironwright.workbench;
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.controls.FocusRing;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
 import dev.ironwright.workbench.controls.TextSelection;
@@ -57,6 +58,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     private final ScaledPane scaledRoot;
     private final BooleanProperty isPresenting;
     private final TextSelection textSelection = new TextSelection();
+    private final FocusRing focusRing = new FocusRing();
     private boolean isLibraryAutoHidden;
 
     public Workbench(WorkbenchViewModel viewModel, FileChoosers choosers, Appearance appearance) {
@@ -100,7 +102,8 @@ public final class Workbench implements ViewCommands.WindowActions {
                 .setAll(
                         contentPane,
                         new ConfirmationDialogView(viewModel.questions(), contentPane),
-                        textSelection);
+                        textSelection,
+                        focusRing);
         scaledRoot =
                 new ScaledPane(root, appearance.zoomFactorProperty(), appearance::setZoomFactor);
         appearance.applyStyleSheets(scaledRoot);
@@ -115,6 +118,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     public void installOnScene(Scene scene) {
         mainMenu.installShortcuts(scene);
         textSelection.install(scene);
+        focusRing.install(scene);
         DroppedFiles.installDropHandler(scene, viewModel::open);
         scene.windowProperty()
                 .subscribe(window -> {

@@ -263,6 +263,7 @@ record WorkbenchCommands(
             Command restart,
             Command randomStep,
             List<Command> playbackCommands,
+            HostCommands hostCommands,
             FaultCommands faultCommands) {
 
         static NavigationCommands of(WorkbenchViewModel workbench) {
@@ -319,6 +320,7 @@ record WorkbenchCommands(
                             isOnExplorePage,
                             exploreViewModel.actionList()::takeRandomStep),
                     createPlaybackCommands(exploreViewModel.playback(), isOnExplorePage),
+                    new HostCommands(workbench),
                     FaultCommands.of(workbench));
         }
 

@@ -32,6 +32,7 @@ final class ExplanationView extends ScrollPane {
         content.getStyleClass().add("why");
         setContent(content);
         setFitToWidth(true);
+        setFocusTraversable(true);
         getStyleClass().add("why-scroll");
         model.selectedClaimProperty()
                 .subscribe(_ -> showHeading(model.selectedRow(), nameLabel, docLabel));

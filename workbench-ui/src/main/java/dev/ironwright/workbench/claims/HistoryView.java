@@ -42,6 +42,7 @@ final class HistoryView extends ScrollPane {
         setVbarPolicy(ScrollBarPolicy.NEVER);
         setMinHeight(USE_PREF_SIZE);
         getStyleClass().add("history-scroll");
+        setFocusTraversable(true);
     }
 
     private void addClientLane(int clientIndex) {

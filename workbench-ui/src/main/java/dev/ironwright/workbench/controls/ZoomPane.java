@@ -35,6 +35,7 @@ public final class ZoomPane extends ScrollPane {
         getStyleClass().add("zoom-pane");
         setContent(drawingContainer);
         setPannable(true);
+        setFocusTraversable(true);
         setFitToWidth(true);
         setFitToHeight(true);
         viewportBoundsProperty()

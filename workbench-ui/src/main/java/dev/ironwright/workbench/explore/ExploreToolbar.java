@@ -30,8 +30,10 @@ final class ExploreToolbar extends HBox {
 
     private static final int MAX_INITIAL_STATES_SHOWN = 200;
 
-    /// Below this width, the menus show only their icons.
-    private static final double MIN_WIDTH_FOR_LABELS = 1400;
+    /// Below these widths, the two menus show only their icons.
+    private static final double MIN_WIDTH_FOR_SHORTEST_PATH_LABEL = 1400;
+
+    private static final double MIN_WIDTH_FOR_SCENARIOS_LABEL = 1180;
 
     /// A fixed width keeps the buttons in place while the state number grows.
     private static final double POSITION_LABEL_WIDTH = 118;
@@ -140,18 +142,20 @@ final class ExploreToolbar extends HBox {
                 .questions()
                 .openedScenarioProperty()
                 .subscribe(_ -> updateVisibility.run());
-        widthProperty()
-                .subscribe(width -> {
-                    var contentDisplay =
-                            width.doubleValue() < MIN_WIDTH_FOR_LABELS
-                                    ? ContentDisplay.GRAPHIC_ONLY
-                                    : ContentDisplay.LEFT;
-                    shortestPathMenu.setContentDisplay(contentDisplay);
-                    scenariosMenu.setContentDisplay(contentDisplay);
-                });
+        showLabelFromWidth(shortestPathMenu, MIN_WIDTH_FOR_SHORTEST_PATH_LABEL);
+        showLabelFromWidth(scenariosMenu, MIN_WIDTH_FOR_SCENARIOS_LABEL);
         var buttonBar = new HBox(4, searchFromHereButton, shortestPathMenu, scenariosMenu);
         buttonBar.setAlignment(Pos.CENTER_LEFT);
         return buttonBar;
+    }
+
+    private void showLabelFromWidth(MenuButton menu, double minToolbarWidth) {
+        widthProperty()
+                .subscribe(width ->
+                        menu.setContentDisplay(
+                                width.doubleValue() < minToolbarWidth
+                                        ? ContentDisplay.GRAPHIC_ONLY
+                                        : ContentDisplay.LEFT));
     }
 
     private void updateControls() {

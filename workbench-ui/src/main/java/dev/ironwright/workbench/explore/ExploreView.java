@@ -18,6 +18,7 @@ import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.sequence.HostVisibilityMenu;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
+import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 public final class ExploreView extends StackPane {
     private static final double SIDEBAR_WIDTH_FRACTION = 0.22;
     private static final double HOSTS_VIEW_HEIGHT = 310;
+    private static final double EXTRA_HOST_ROW_HEIGHT = 190;
 
     private final ExploreViewModel viewModel;
     private final ActionListView actionListView;
@@ -71,6 +73,7 @@ public final class ExploreView extends StackPane {
                         viewModel.scenario().questions(), viewModel.presentationModeProperty());
 
         hostsView = new HostsView(viewModel.hosts(), palette);
+        hostsView.rowCountProperty().subscribe(() -> Platform.runLater(this::positionHostsDivider));
         detailTabs = createDetailTabs();
         var hostsAndStatus =
                 new VBox(
@@ -186,9 +189,18 @@ public final class ExploreView extends StackPane {
         boolean isComparing = viewModel.inspection().comparedNodeProperty().get().isPresent();
         columnsSplit.setDividerPositions(SIDEBAR_WIDTH_FRACTION);
         sidebar.setDividerPositions(0.6);
-        centreSplit.setDividerPositions(
-                Math.clamp(HOSTS_VIEW_HEIGHT / Math.max(1, centreSplit.getHeight()), 0.35, 0.55));
+        positionHostsDivider();
         detailsSplit.setDividerPositions(isPresenting || isComparing ? 0.42 : 0.6);
+    }
+
+    private void positionHostsDivider() {
+        int rowCount = hostsView.rowCountProperty().get();
+        double height = HOSTS_VIEW_HEIGHT + (rowCount - 1) * EXTRA_HOST_ROW_HEIGHT;
+        centreSplit.setDividerPositions(
+                Math.clamp(
+                        height / Math.max(1, centreSplit.getHeight()),
+                        0.35,
+                        rowCount > 1 ? 0.7 : 0.55));
     }
 
     private static boolean setPaneIncluded(
@@ -259,6 +271,7 @@ public final class ExploreView extends StackPane {
                         "Sequence",
                         sequenceView,
                         Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
+        sequenceView.enableKeyboardScrolling();
         var diagramButtons = sequenceView.createToolButtons();
         viewModel
                 .traceViewModel()

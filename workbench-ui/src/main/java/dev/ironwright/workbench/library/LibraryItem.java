@@ -5,6 +5,7 @@ import dev.ironwright.workbench.services.LibraryEntry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// An entry or heading in the protocol library's tree.
 ///
@@ -62,6 +63,30 @@ public record LibraryItem(
                 fileName == null ? path : fileName.toString(),
                 path,
                 List.of());
+    }
+
+    /// Returns this item and all items below it.
+    Stream<LibraryItem> withDescendants() {
+        return Stream.concat(
+                Stream.of(this), children.stream().flatMap(LibraryItem::withDescendants));
+    }
+
+    /// Ranks how closely the item's name matches a search; 0 is best.
+    int matchRank(List<String> searchTerms) {
+        var searchedName = String.join("-", searchTerms);
+        var lowerCaseTitle = title.toLowerCase(Locale.ROOT).replaceFirst("\\.java$", "");
+        var fullName = kind == ItemKind.FILE ? title : modelNameOrPath;
+        var lowerCaseName = fullName.toLowerCase(Locale.ROOT);
+        var matchesFromBestToWorst =
+                List.of(
+                        lowerCaseTitle.equals(searchedName)
+                                || lowerCaseName
+                                        .replace(':', '-')
+                                        .equals(searchedName.replace(':', '-')),
+                        kind != ItemKind.BUG && lowerCaseTitle.startsWith(searchedName),
+                        searchTerms.stream().allMatch(lowerCaseName::contains),
+                        true);
+        return matchesFromBestToWorst.indexOf(true);
     }
 
     boolean matchesAllTerms(List<String> searchTerms) {

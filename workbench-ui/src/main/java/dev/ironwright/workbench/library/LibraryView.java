@@ -19,6 +19,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The sidebar that lists built-in protocols and recent files. A click or Enter opens an entry.
@@ -73,6 +74,11 @@ public final class LibraryView extends VBox {
                 event.consume();
             }
         });
+        searchField.setOnAction(_ -> {
+            if (selectBestMatch()) {
+                openSelectedModel();
+            }
+        });
         HBox.setHgrow(searchField, Priority.ALWAYS);
         var clearButton = Buttons.iconButton(Feather.X, "Clear the search", searchField::clear);
         clearButton.visibleProperty().bind(searchField.textProperty().isNotEmpty());
@@ -92,6 +98,11 @@ public final class LibraryView extends VBox {
             if (event.getCode() == KeyCode.ENTER) {
                 openSelectedModel();
                 event.consume();
+            } else if (event.getCode() == KeyCode.DELETE) {
+                Optional.ofNullable(treeView.getSelectionModel().getSelectedItem())
+                        .map(TreeItem::getValue)
+                        .filter(item -> item.kind() == LibraryItem.ItemKind.FILE)
+                        .ifPresent(item -> viewModel.removeRecentFile(item.modelNameOrPath()));
             }
         });
     }
@@ -119,7 +130,20 @@ public final class LibraryView extends VBox {
                                 .map(libraryItem -> createTreeItem(libraryItem, hasSearchText))
                                 .toList());
         Panes.setShown(placeholder, libraryItems.isEmpty() && !viewModel.loadingProperty().get());
-        selectOpenModel(openModelName);
+        treeView.getSelectionModel().clearSelection();
+        if (!selectBestMatch()) {
+            selectOpenModel(openModelName);
+        }
+    }
+
+    /// Selects the entry that Enter in the search field opens, and returns true if there is one.
+    private boolean selectBestMatch() {
+        var bestMatch = viewModel.bestMatch();
+        bestMatch.ifPresent(item -> {
+            expandToModel(treeView.getRoot(), item.modelNameOrPath());
+            treeView.scrollTo(Math.max(0, treeView.getSelectionModel().getSelectedIndex() - 2));
+        });
+        return bestMatch.isPresent();
     }
 
     private static TreeItem<LibraryItem> createTreeItem(

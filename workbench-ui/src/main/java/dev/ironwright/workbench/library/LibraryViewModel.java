@@ -15,6 +15,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,11 +109,25 @@ public final class LibraryViewModel {
         settings.putList(RECENT_FILES_KEY, recentPaths);
     }
 
+    /// Returns the entry that best matches the search: an exact name before a part of a name,
+    /// and a name before a description. Returns empty if there is no search or no match.
+    Optional<LibraryItem> bestMatch() {
+        var searchTerms = searchTerms();
+        return visibleItems.get().stream()
+                .flatMap(LibraryItem::withDescendants)
+                .filter(item -> item.kind() != LibraryItem.ItemKind.HEADING)
+                .filter(item -> !searchTerms.isEmpty() && item.matchesAllTerms(searchTerms))
+                .min(Comparator.comparingInt(item -> item.matchRank(searchTerms)));
+    }
+
+    private List<String> searchTerms() {
+        return List.of(searchText.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
     private List<LibraryItem> filteredItems() {
-        var searchTerms =
-                List.of(searchText.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
-                        .filter(word -> !word.isEmpty())
-                        .toList();
+        var searchTerms = searchTerms();
         var headingItems = new ArrayList<LibraryItem>();
         var fileItems =
                 recentFiles.get().stream()

@@ -55,6 +55,7 @@ public final class AnalysisView extends VBox {
         linesBox.getStyleClass().add("told-lines");
         var scrollPane = new ScrollPane(linesBox);
         scrollPane.setFitToWidth(true);
+        scrollPane.setFocusTraversable(true);
         scrollPane.getStyleClass().add("why-scroll");
         viewModel
                 .reportLinesProperty()

@@ -44,6 +44,25 @@ class LibraryViewModelTest {
     }
 
     @Test
+    void bestMatchPrefersAnExactNameToAPartOfANameOrADescription() {
+        library.addRecentFile("/home/lock/MultiPaxos.java");
+        assertEquals("paxos", bestMatchOf(" Paxos"));
+        assertEquals("paxos", bestMatchOf("pax"));
+        assertEquals("lock", bestMatchOf("loc"));
+        assertEquals("lock", bestMatchOf("ring"));
+        assertEquals("paxos:own-value", bestMatchOf("paxos own value"));
+        assertEquals("paxos:forgets-vote", bestMatchOf("forgets"));
+        assertEquals("/home/lock/MultiPaxos.java", bestMatchOf("multipaxos"));
+        assertEquals("", bestMatchOf("nothing like it"));
+        assertEquals("", bestMatchOf(" "));
+    }
+
+    private String bestMatchOf(String searchText) {
+        library.searchTextProperty().set(searchText);
+        return library.bestMatch().map(LibraryItem::modelNameOrPath).orElse("");
+    }
+
+    @Test
     void recentFilesAreListedNewestFirstAndPersisted() {
         library.addRecentFile("/home/a/One.java");
         library.addRecentFile("/home/a/Two.java");

@@ -53,6 +53,7 @@ public final class ActionListViewModel {
     private final SplittableRandom random = new SplittableRandom();
     private final ReadOnlyObjectWrapper<Optional<HostViewContent>> hostViewContent =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private Consumer<HostCommand> hostCommandHandler = _ -> {};
 
     public ActionListViewModel(Consumer<ActionListRow.StepEntry> onStepChosen) {
         this.onStepChosen = onStepChosen;
@@ -117,6 +118,15 @@ public final class ActionListViewModel {
     /// The contents of the host view.
     ReadOnlyObjectProperty<Optional<HostViewContent>> hostViewContentProperty() {
         return hostViewContent.getReadOnlyProperty();
+    }
+
+    void setHostCommandHandler(Consumer<HostCommand> handler) {
+        hostCommandHandler = handler;
+    }
+
+    /// Passes a menu command to the host view.
+    public void runHostCommand(HostCommand command) {
+        hostCommandHandler.accept(command);
     }
 
     /// Returns all lines, regardless of the filter.

@@ -3,6 +3,7 @@ package dev.ironwright.workbench.explore.hosts;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
@@ -32,9 +33,18 @@ import java.util.stream.Collectors;
 final class HostCard extends VBox {
     private static final int MAX_ACTION_BUTTONS = 3;
 
+    /// The range of [#legibleWidth], in multiples of the font size of the host's name.
+    private static final double MIN_LEGIBLE_WIDTH_EM = 9.4;
+
+    private static final double MAX_LEGIBLE_WIDTH_EM = 16;
+
+    /// The width of the header's icons and the card's padding.
+    private static final double WIDTH_BESIDE_NAME = 60;
+
     private final HostControls hostControls;
     private final HostMenus menus;
     private final UserInterventions interventions;
+    private final Label nameLabel = new Label();
 
     /// @param tookLastStep whether the host took the last step
     HostCard(
@@ -54,6 +64,7 @@ final class HostCard extends VBox {
         var statusLabels = statusLabels(card);
         // The buttons come first, so that they do not move when the picture grows.
         var controlsBox = new VBox(createActionButtons(card));
+        controlsBox.setMinWidth(0);
         if (!statusLabels.isEmpty()) {
             var statusLabel = new Label(String.join(", ", statusLabels));
             statusLabel.getStyleClass().add("host-status");
@@ -63,6 +74,7 @@ final class HostCard extends VBox {
                     .ifPresent(groupIndex ->
                             statusLabel.getStyleClass().add("group-" + groupIndex % 4));
             statusLabel.setMaxWidth(Double.MAX_VALUE);
+            statusLabel.setWrapText(true);
             controlsBox.getChildren().add(statusLabel);
         }
         if (hostControls.allowsSteps()) {
@@ -87,10 +99,22 @@ final class HostCard extends VBox {
                 menus.menuForCard(card, interventions)
                         .show(getScene().getWindow(), event.getScreenX(), event.getScreenY()));
         setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER && isFocused()) {
+            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE)
+                    && isFocused()) {
+                event.consume();
                 menus.menuForCard(card, interventions).show(this, Side.BOTTOM, 0, 0);
             }
         });
+    }
+
+    /// Returns the width below which the cards wrap onto another row. It does not depend on the
+    /// host's state, so that steps do not rearrange the cards.
+    double legibleWidth() {
+        double fontSize = nameLabel.getFont().getSize();
+        return Math.clamp(
+                nameLabel.prefWidth(-1) + WIDTH_BESIDE_NAME,
+                MIN_LEGIBLE_WIDTH_EM * fontSize,
+                MAX_LEGIBLE_WIDTH_EM * fontSize);
     }
 
     private List<String> statusLabels(HostViewContent.CardContent card) {
@@ -113,12 +137,14 @@ final class HostCard extends VBox {
     }
 
     private HBox createHeader(HostViewContent.CardContent card, boolean tookLastStep) {
-        var nameLabel = new Label(card.name());
+        nameLabel.setText(card.name());
+        Buttons.setHelpText(nameLabel, card.name());
         nameLabel.getStyleClass().addAll("host-name", "lane-" + Math.floorMod(card.roleIndex(), 6));
         nameLabel.setUnderline(tookLastStep);
         nameLabel.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         var header = new HBox(nameLabel, Panes.spacer());
         header.setAlignment(Pos.CENTER_LEFT);
+        header.setMinWidth(0);
         card.host()
                 .filter(_ -> hostControls.allowsSteps())
                 .ifPresent(host -> {
@@ -140,6 +166,11 @@ final class HostCard extends VBox {
                                             hostControls.updateInterventions(
                                                     it -> it.withStopToggled(host)));
                     stopButton.getStyleClass().add("host-stop");
+                    // Tab skips the icons, which have the keys I and S, to reach actions sooner.
+                    isolateButton.setFocusTraversable(false);
+                    isolateButton.setAccessibleHelp(isolateButton.getAccessibleText() + " (I)");
+                    stopButton.setFocusTraversable(false);
+                    stopButton.setAccessibleHelp(stopButton.getAccessibleText() + " (S)");
                     header.getChildren().addAll(isolateButton, stopButton);
                 });
         return header;
@@ -153,15 +184,7 @@ final class HostCard extends VBox {
                         : List.<ActionListRow.StepEntry>of();
         var buttonPane = new FlowPane(4, 3);
         if (steps.stream().anyMatch(it -> it.enabledStep().trigger() == Trigger.TIMEOUT)) {
-            var host = card.host();
-            host.ifPresent(it ->
-                    buttonPane
-                            .getChildren()
-                            .add(
-                                    createButton(
-                                            "Timeout",
-                                            "host-timeout",
-                                            _ -> hostControls.fireTimeout(it))));
+            card.host().map(this::createTimeoutButton).ifPresent(buttonPane.getChildren()::add);
         }
         steps.stream()
                 .filter(it -> it.enabledStep().trigger() == Trigger.MANUAL)
@@ -182,7 +205,15 @@ final class HostCard extends VBox {
                                                         takeStepOrShowMenu(
                                                                 stepsOfAction.getValue(),
                                                                 button))));
+        ShapeNodeFactory.limitChildWidths(buttonPane);
         return buttonPane;
+    }
+
+    private Button createTimeoutButton(HostId host) {
+        var button = createButton("Timeout", "host-timeout", _ -> hostControls.fireTimeout(host));
+        button.setAccessibleText("Fire the timeout of " + host);
+        button.setAccessibleHelp(button.getAccessibleText() + " (T)");
+        return button;
     }
 
     private static String actionName(ActionListRow.StepEntry step) {
@@ -219,6 +250,9 @@ final class HostCard extends VBox {
     private static Button createButton(String text, String styleClass, Consumer<Button> action) {
         var button = new Button(text);
         button.setMnemonicParsing(false);
+        button.setMinWidth(0);
+        button.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        Buttons.setHelpText(button, text);
         button.getStyleClass().addAll("host-action", styleClass);
         button.setOnAction(_ -> action.accept(button));
         return button;

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The contents of the host view in one state.
 ///
@@ -30,6 +31,10 @@ record HostViewContent(
     private static final int MAX_FIELDS_SHOWN = 6;
 
     private static final int MAX_VALUE_LENGTH = 80;
+
+    /// The name of a message or field, with the middle part that a packet's label omits.
+    private static final Pattern LONG_NAME =
+            Pattern.compile("\\b(\\p{L}\\w{8})\\w{4,}(\\w{7})(?=[(=])");
 
     /// A host, or values that belong to no host.
     ///
@@ -69,10 +74,14 @@ record HostViewContent(
                         new CardContent(
                                 SHARED_CARD_NAME, Optional.empty(), roles.size(), it, false)));
         var packetLabels = new HashMap<>(pictures.packetShapes());
-        packets.forEach(packet ->
-                packetLabels.computeIfAbsent(
-                        packet, _ -> textShape(ValueText.formatAsCall(packet.message()))));
+        packets.forEach(packet -> packetLabels.computeIfAbsent(packet, _ -> defaultLabel(packet)));
         return new HostViewContent(cards, packetsInFlight, packetLabels);
+    }
+
+    /// Writes a message with its long names shortened, to leave room for its values.
+    private static Shape defaultLabel(Packet<?> packet) {
+        var messageText = ValueText.formatAsCall(packet.message());
+        return textShape(LONG_NAME.matcher(messageText).replaceAll("$1…$2"));
     }
 
     /// Draws a state as one line of text per field, for models that define no picture of their

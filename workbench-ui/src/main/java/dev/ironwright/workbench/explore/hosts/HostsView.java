@@ -4,38 +4,33 @@ import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.InvalidationListener;
+import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Priority;
+import javafx.scene.input.KeyEvent;
 
 import java.util.LinkedHashMap;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The host view: all hosts side by side, with the packets in flight below their destinations.
 public final class HostsView extends ScrollPane {
-    private static final double MIN_CARD_WIDTH = 124;
-    private static final double MAX_CARD_WIDTH = 340;
-    private static final double CARD_GAP = 8;
-
     private final HostControls hostControls;
     private final ObservableValue<Palette> palette;
-    private final GridPane grid = new GridPane();
+    private final HostGrid grid = new HostGrid();
+    private final HostKeyboard keyboard = new HostKeyboard(this, grid);
 
     public HostsView(HostControls hostControls, ObservableValue<Palette> palette) {
         this.hostControls = hostControls;
         this.palette = palette;
         getStyleClass().add("hosts");
         setFitToWidth(true);
-        grid.getStyleClass().add("hosts-grid");
-        grid.setHgap(CARD_GAP);
-        grid.setAlignment(Pos.TOP_CENTER);
         setContent(grid);
+        // A filter, because buttons would use the arrow keys to leave the host view.
+        grid.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::handleKey);
+        grid.rowCountProperty().subscribe(_ -> setVvalue(0));
+        hostControls.actionList().setHostCommandHandler(keyboard::run);
         // The buttons and interventions can change while the scene stays equal.
         hostControls
                 .actionList()
@@ -45,56 +40,49 @@ public final class HostsView extends ScrollPane {
         palette.subscribe((_, _) -> showHosts());
     }
 
-    private void showHosts() {
-        var focusOwner = getScene() == null ? null : getScene().getFocusOwner();
-        boolean hadFocus =
-                Stream.iterate(focusOwner, Objects::nonNull, Node::getParent)
-                        .anyMatch(grid::equals);
-        grid.getChildren().clear();
-        grid.getColumnConstraints().clear();
-        hostControls.actionList().hostViewContentProperty().get().ifPresent(this::showHosts);
-        if (hadFocus) {
-            requestFocus();
-        }
+    /// The number of rows that the cards need at the current width.
+    public ReadOnlyIntegerProperty rowCountProperty() {
+        return grid.rowCountProperty();
     }
 
-    private void showHosts(HostViewContent viewContent) {
+    private void showHosts() {
+        var viewContent =
+                hostControls
+                        .actionList()
+                        .hostViewContentProperty()
+                        .get()
+                        .orElse(new HostViewContent(List.of(), List.of(), Map.of()));
+        keyboard.keepFocusDuring(() ->
+                grid.setHosts(
+                        viewContent.cards().stream()
+                                .map(card -> createColumn(card, viewContent))
+                                .toList(),
+                        createArrows(viewContent)));
+    }
+
+    private HostColumn createColumn(HostViewContent.CardContent card, HostViewContent viewContent) {
         var currentNode = hostControls.currentNode();
         var actingHost =
                 currentNode
                         .incomingTransition()
                         .flatMap(it -> new EnabledStep(it, false).actingHost());
-        var shapeNodeFactory = ShapeNodeFactory.of(palette.getValue());
+        var incomingPackets =
+                viewContent.packetsInFlight().stream()
+                        .filter(it -> card.host().equals(Optional.of(it.packet().destination())))
+                        .toList();
+        return new HostColumn(
+                card.name(),
+                new HostCard(
+                        hostControls,
+                        card,
+                        currentNode.interventions(),
+                        ShapeNodeFactory.of(palette.getValue()),
+                        actingHost.isPresent() && actingHost.equals(card.host())),
+                new PacketStack(hostControls, incomingPackets, viewContent.packetLabels()));
+    }
+
+    private static PacketArrows createArrows(HostViewContent viewContent) {
         var hostIds = viewContent.cards().stream().map(HostViewContent.CardContent::host).toList();
-        for (int i = 0; i < hostIds.size(); i++) {
-            var host = hostIds.get(i);
-            grid.getColumnConstraints()
-                    .add(
-                            new ColumnConstraints(
-                                    MIN_CARD_WIDTH,
-                                    MIN_CARD_WIDTH,
-                                    MAX_CARD_WIDTH,
-                                    Priority.ALWAYS,
-                                    null,
-                                    true));
-            grid.add(
-                    new HostCard(
-                            hostControls,
-                            viewContent.cards().get(i),
-                            currentNode.interventions(),
-                            shapeNodeFactory,
-                            actingHost.isPresent() && actingHost.equals(host)),
-                    i,
-                    0);
-            var incomingPackets =
-                    viewContent.packetsInFlight().stream()
-                            .filter(it -> host.equals(Optional.of(it.packet().destination())))
-                            .toList();
-            grid.add(
-                    new PacketStack(hostControls, incomingPackets, viewContent.packetLabels()),
-                    i,
-                    2);
-        }
         var deliverableByRoute = new LinkedHashMap<PacketArrows.Route, Boolean>();
         for (var pendingPacket : viewContent.packetsInFlight()) {
             var packet = pendingPacket.packet();
@@ -105,8 +93,6 @@ public final class HostsView extends ScrollPane {
                     !pendingPacket.deliverySteps().isEmpty(),
                     Boolean::logicalOr);
         }
-        if (!hostIds.isEmpty()) {
-            grid.add(new PacketArrows(hostIds.size(), deliverableByRoute), 0, 1, hostIds.size(), 1);
-        }
+        return new PacketArrows(hostIds.size(), deliverableByRoute);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /// Draws an arrow from each sender's card to the packets in flight below each destination's card.
 final class PacketArrows extends Region {
-    private static final double HEIGHT = 24;
+    static final double HEIGHT = 24;
     private static final double ARROWHEAD_SIZE = 4;
 
     private final int columnCount;
@@ -24,8 +24,6 @@ final class PacketArrows extends Region {
     /// @param deliverableByRoute whether some packet on each route can be delivered
     PacketArrows(int columnCount, Map<Route, Boolean> deliverableByRoute) {
         this.columnCount = columnCount;
-        setMinSize(0, HEIGHT);
-        setPrefSize(0, HEIGHT);
         deliverableByRoute.forEach((route, isDeliverable) -> {
             var curve = new CubicCurve();
             curve.getStyleClass().addAll("packet-arrow", isDeliverable ? "open" : "blocked");

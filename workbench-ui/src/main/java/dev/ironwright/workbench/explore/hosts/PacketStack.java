@@ -13,6 +13,7 @@ import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -84,6 +85,7 @@ final class PacketStack extends VBox {
                                                 ? Feather.CLOCK
                                                 : Feather.SLASH));
         deliverButton.setMnemonicParsing(false);
+        deliverButton.setWrapText(true);
         deliverButton.setMinWidth(0);
         deliverButton.setMaxWidth(Double.MAX_VALUE);
         deliverButton
@@ -108,9 +110,17 @@ final class PacketStack extends VBox {
                         "Drop " + HostMenus.describePacket(pendingPacket),
                         () -> hostControls.dropPacket(pendingPacket.packet()));
         dropButton.getStyleClass().add("packet-drop");
+        dropButton.setFocusTraversable(false);
         Panes.setShown(dropButton, hostControls.allowsSteps());
         var packetChip = new HBox(deliverButton, dropButton);
         packetChip.setAlignment(Pos.CENTER_LEFT);
+        packetChip.setMinWidth(0);
+        packetChip.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.DELETE && dropButton.isVisible()) {
+                dropButton.fire();
+                event.consume();
+            }
+        });
         packetChip.getStyleClass().add("packet-chip");
         packetChip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), isUndeliverable);
         packetChip.setOnContextMenuRequested(

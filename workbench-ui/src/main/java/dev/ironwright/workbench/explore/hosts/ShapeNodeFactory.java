@@ -4,6 +4,7 @@ import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.workbench.theme.Palette;
 
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -11,12 +12,17 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds the nodes for a model's [Shape] in the host view. Unlike the exported picture, its rows
 /// wrap to the width of a host's card.
 record ShapeNodeFactory(PictureColours colours) {
+    /// A field whose name is long enough to crowd out its value.
+    private static final Pattern LONG_NAMED_FIELD =
+            Pattern.compile("(\\p{javaJavaIdentifierPart}{12,}): (.+)");
+
     static ShapeNodeFactory of(Palette palette) {
         return new ShapeNodeFactory(palette.isDark() ? PictureColours.DARK : PictureColours.LIGHT);
     }
@@ -30,7 +36,7 @@ record ShapeNodeFactory(PictureColours colours) {
         Region node =
                 switch (shape.form()) {
                     case NOTHING -> new Region();
-                    case TEXT, BOX, CIRCLE -> new Label(shape.label());
+                    case TEXT, BOX, CIRCLE -> createTextNode(shape);
                     case ROW -> new FlowPane(4, 3, childNodes);
                     case COLUMN -> new VBox(4, childNodes);
                 };
@@ -40,17 +46,7 @@ record ShapeNodeFactory(PictureColours colours) {
             node.getStyleClass().add("shape-strong");
         }
         if (node instanceof FlowPane row) {
-            // A row wraps between its parts, and a part that is too wide by itself is shortened.
-            row.getChildren()
-                    .forEach(childNode ->
-                            ((Region) childNode)
-                                    .maxWidthProperty()
-                                    .bind(
-                                            row.widthProperty()
-                                                    .map(width ->
-                                                            width.doubleValue() > 0
-                                                                    ? width
-                                                                    : Region.USE_COMPUTED_SIZE)));
+            limitChildWidths(row);
         }
         shape.colour()
                 .map(colours.shadesByColour()::get)
@@ -64,6 +60,32 @@ record ShapeNodeFactory(PictureColours colours) {
                                             toCssColour(colourShades.textOnStrongColour())));
                 });
         return node;
+    }
+
+    private static Region createTextNode(Shape shape) {
+        var field = LONG_NAMED_FIELD.matcher(shape.label());
+        if (shape.form() == Shape.Form.TEXT && shape.colour().isEmpty() && field.matches()) {
+            return new FieldLine(field.group(1), field.group(2));
+        }
+        var label = new Label(shape.label());
+        label.setWrapText(true);
+        return label;
+    }
+
+    /// Keeps a row's children inside it. A row wraps only between its children, so one that is
+    /// too wide by itself would stick out.
+    static void limitChildWidths(FlowPane row) {
+        row.setMinWidth(0);
+        var maxChildWidth =
+                Bindings.createDoubleBinding(
+                        () ->
+                                row.getWidth() > 0
+                                        ? row.getWidth()
+                                                - row.snappedLeftInset()
+                                                - row.snappedRightInset()
+                                        : Region.USE_COMPUTED_SIZE,
+                        row.widthProperty());
+        row.getChildren().forEach(child -> ((Region) child).maxWidthProperty().bind(maxChildWidth));
     }
 
     private static String toCssColour(java.awt.Color colour) {

@@ -30,6 +30,7 @@ public final class ProofChainsView extends StackPane {
         getStyleClass().add("chains");
         cardsBox.getStyleClass().add("cards");
         scrollPane.setFitToWidth(true);
+        scrollPane.setFocusTraversable(true);
         scrollPane.getStyleClass().add("cards-scroll");
         viewModel.statusProperty().subscribe(this::showStatus);
     }

@@ -81,6 +81,7 @@ public final class StateView extends VBox {
         header.getStyleClass().add("tab-head");
         cardsBox.getStyleClass().add("cards");
         scrollPane.setFitToWidth(true);
+        scrollPane.setFocusTraversable(true);
         scrollPane.getStyleClass().add("cards-scroll");
         VBox.setVgrow(scrollPane, Priority.ALWAYS);
         getChildren().addAll(header, scrollPane);

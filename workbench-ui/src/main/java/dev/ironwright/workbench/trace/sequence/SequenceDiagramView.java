@@ -17,6 +17,7 @@ import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.HBox;
@@ -27,6 +28,8 @@ import org.kordamp.ikonli.feather.Feather;
 /// A scrollable, zoomable sequence diagram in which a click selects a step. The canvas covers
 /// only the viewport, so its size does not depend on the trace's length.
 public final class SequenceDiagramView extends Region {
+
+    private static final double KEY_SCROLL_DISTANCE = 60;
 
     private final TraceSelection traceSelection;
     private final ObservableValue<Palette> palette;
@@ -179,6 +182,29 @@ public final class SequenceDiagramView extends Region {
                 viewport.captionAt(canvas.logicalX(event), canvas.logicalY(event))
                         .orElse(stepDescription));
         Tooltip.install(canvas, tooltip);
+    }
+
+    /// Makes the diagram a tab stop that the arrow keys scroll, for pages on which they do not
+    /// select steps.
+    public void enableKeyboardScrolling() {
+        setFocusTraversable(true);
+        setAccessibleText("Sequence diagram");
+        setOnKeyPressed(event -> {
+            if (event.getCode().isArrowKey() && !event.isAltDown() && !event.isShortcutDown()) {
+                var key = event.getCode();
+                var scrollBar =
+                        key == KeyCode.UP || key == KeyCode.DOWN
+                                ? verticalScrollBar
+                                : horizontalScrollBar;
+                int direction = key == KeyCode.UP || key == KeyCode.LEFT ? -1 : 1;
+                scrollBar.setValue(
+                        Math.clamp(
+                                scrollBar.getValue() + direction * KEY_SCROLL_DISTANCE,
+                                0,
+                                Math.max(0, scrollBar.getMax())));
+                event.consume();
+            }
+        });
     }
 
     private void onScroll(ScrollEvent event) {

@@ -1,0 +1,146 @@
+package dev.ironwright.workbench.explore.hosts;
+
+import com.google.common.collect.Lists;
+
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerWrapper;
+import javafx.geometry.Orientation;
+import javafx.scene.layout.Region;
+
+import java.util.List;
+import java.util.Map;
+
+/// Lays out the hosts in as few rows as leave their cards legible, with equal widths.
+///
+/// Arrows join senders and packets only in a single row of a few hosts. Any more would merge
+/// into a band or cross other cards.
+final class HostGrid extends Region {
+    private static final double MAX_CARD_WIDTH = 340;
+    private static final double CARD_GAP = 8;
+    private static final double PACKET_GAP = 3;
+    private static final int MAX_HOSTS_WITH_ARROWS = 7;
+
+    private final ReadOnlyIntegerWrapper rowCount = new ReadOnlyIntegerWrapper(1);
+    private List<HostColumn> hostColumns = List.of();
+    private PacketArrows arrows = new PacketArrows(1, Map.of());
+
+    HostGrid() {
+        getStyleClass().add("hosts-grid");
+    }
+
+    void setHosts(List<HostColumn> newColumns, PacketArrows newArrows) {
+        hostColumns = List.copyOf(newColumns);
+        arrows = newArrows;
+        getChildren().setAll(arrows);
+        hostColumns.forEach(column -> getChildren().addAll(column.card(), column.packetStack()));
+    }
+
+    List<HostColumn> hostColumns() {
+        return hostColumns;
+    }
+
+    ReadOnlyIntegerProperty rowCountProperty() {
+        return rowCount.getReadOnlyProperty();
+    }
+
+    @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
+    }
+
+    @Override
+    protected double computeMinWidth(double height) {
+        return 0;
+    }
+
+    @Override
+    protected double computePrefWidth(double height) {
+        return snappedLeftInset()
+                + hostColumns.size() * (legibleCardWidth() + CARD_GAP)
+                + snappedRightInset();
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+        var arrangement = arrange(width < 0 ? computePrefWidth(-1) : width);
+        return snappedTopInset()
+                + arrangement.rows().stream().mapToDouble(arrangement::rowHeight).sum()
+                + Math.max(0, arrangement.rows().size() - 1) * CARD_GAP
+                + snappedBottomInset();
+    }
+
+    @Override
+    protected void layoutChildren() {
+        var arrangement = arrange(getWidth());
+        double cardWidth = arrangement.cardWidth();
+        double top = snappedTopInset();
+        arrows.setVisible(arrangement.showsArrows());
+        for (var row : arrangement.rows()) {
+            double cardHeight = arrangement.cardHeight(row);
+            double left = arrangement.left();
+            arrows.resizeRelocate(
+                    left - CARD_GAP / 2,
+                    top + cardHeight,
+                    row.size() * (cardWidth + CARD_GAP),
+                    PacketArrows.HEIGHT);
+            for (var column : row) {
+                column.card().resizeRelocate(left, top, cardWidth, cardHeight);
+                column.packetStack()
+                        .resizeRelocate(
+                                left,
+                                top + cardHeight + arrangement.gapAbovePackets(),
+                                cardWidth,
+                                Math.ceil(column.packetStack().prefHeight(cardWidth)));
+                left += cardWidth + CARD_GAP;
+            }
+            top += arrangement.rowHeight(row) + CARD_GAP;
+        }
+        rowCount.set(Math.max(1, arrangement.rows().size()));
+    }
+
+    private double legibleCardWidth() {
+        return hostColumns.stream().mapToDouble(it -> it.card().legibleWidth()).max().orElse(0);
+    }
+
+    private Arrangement arrange(double width) {
+        double usableWidth = width - snappedLeftInset() - snappedRightInset() + CARD_GAP;
+        int hostCount = Math.max(1, hostColumns.size());
+        int maxColumnCount = Math.max(1, (int) (usableWidth / (legibleCardWidth() + CARD_GAP)));
+        int columnCount = Math.ceilDiv(hostCount, Math.ceilDiv(hostCount, maxColumnCount));
+        double cardWidth =
+                Math.clamp(Math.floor(usableWidth / columnCount - CARD_GAP), 0, MAX_CARD_WIDTH);
+        return new Arrangement(
+                Lists.partition(hostColumns, columnCount),
+                snappedLeftInset()
+                        + Math.floor((usableWidth - columnCount * (cardWidth + CARD_GAP)) / 2),
+                cardWidth);
+    }
+
+    /// The rows of hosts for one width of the grid.
+    ///
+    /// @param left the left edge of each row's first card
+    private record Arrangement(List<List<HostColumn>> rows, double left, double cardWidth) {
+        boolean showsArrows() {
+            return rows.size() == 1 && rows.getFirst().size() <= MAX_HOSTS_WITH_ARROWS;
+        }
+
+        double gapAbovePackets() {
+            return showsArrows() ? PacketArrows.HEIGHT : PACKET_GAP;
+        }
+
+        double cardHeight(List<HostColumn> row) {
+            return maxHeight(row.stream().map(HostColumn::card).toList());
+        }
+
+        double rowHeight(List<HostColumn> row) {
+            return cardHeight(row)
+                    + gapAbovePackets()
+                    + maxHeight(row.stream().map(HostColumn::packetStack).toList());
+        }
+
+        private double maxHeight(List<? extends Region> regions) {
+            return Math.ceil(
+                    regions.stream().mapToDouble(it -> it.prefHeight(cardWidth)).max().orElse(0));
+        }
+    }
+}
