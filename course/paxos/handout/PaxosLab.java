@@ -248,15 +248,47 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
         }
     }
 
-    /// Draws a proposer with its ballot, its own value and its progress.
-    public record ProposerPicture(At<Proposer> proposer) implements Picture {
+    /// Draws a proposer with its own value, the votes reported to it and its proposal.
+    public record ProposerPicture(At<Proposer> proposer, Packets<Propose> proposals)
+            implements Picture {
         @Override
         public Shape shape() {
             var state = proposer.state();
+            var reportedVotes =
+                    state.promises().stream()
+                            .flatMap(answer -> answer.last().stream())
+                            .distinct()
+                            .sorted((left, right) -> left.ballot() - right.ballot())
+                            .map(this::reportedVote);
+            var proposedValues =
+                    proposals
+                            .messages()
+                            .filter(proposal -> proposal.vote().ballot() == state.ballot())
+                            .map(proposal -> proposal.vote().value())
+                            .distinct()
+                            .map(value -> box("proposed " + value).colour(value).strong());
             return column(
                     text("ballot " + state.ballot()),
-                    box("wish " + state.wish()).colour(state.wish()),
-                    text(state.proposed() ? "proposed" : "promises: " + state.promises().size()));
+                    text("wish " + state.wish()).colour(state.wish()),
+                    column(Stream.concat(reportedVotes, proposedValues).toList()),
+                    state.proposed() ? nothing() : text("promises: " + state.promises().size()));
+        }
+
+        private Shape reportedVote(Vote vote) {
+            return box("heard " + vote.value() + " in " + vote.ballot()).colour(vote.value());
+        }
+    }
+
+    /// Draws the chosen values, which no host needs to know.
+    public record ChosenPicture(Packets<Voted> votes, Hosts<Acceptor> acceptors)
+            implements Picture {
+        @Override
+        public Shape shape() {
+            var values =
+                    chosen(votes, acceptors).stream()
+                            .map(value -> box(value + " chosen").colour(value).strong())
+                            .toList();
+            return values.isEmpty() ? box("nothing chosen") : column(values);
         }
     }
 

@@ -26,7 +26,9 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.SplitPane;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -107,7 +109,21 @@ public final class Workbench implements ViewCommands.WindowActions {
         scaledRoot =
                 new ScaledPane(root, appearance.zoomFactorProperty(), appearance::setZoomFactor);
         appearance.applyStyleSheets(scaledRoot);
+        installPresentationMode();
         viewModel.library().loadProtocols();
+    }
+
+    /// Enlarges the window's content in presentation mode, and lets Esc leave that mode.
+    private void installPresentationMode() {
+        isPresenting.subscribe(scaledRoot::setEnlarged);
+        contentPane.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                event -> {
+                    if (event.getCode() == KeyCode.ESCAPE && isPresenting.get()) {
+                        isPresenting.set(false);
+                        event.consume();
+                    }
+                });
     }
 
     public Parent root() {

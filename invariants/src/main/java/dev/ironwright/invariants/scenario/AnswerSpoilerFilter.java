@@ -25,6 +25,14 @@ final class AnswerSpoilerFilter {
                 .orElse(replayResult);
     }
 
+    /// Returns the replay up to the state before the one that the unsolved question asks about.
+    static ReplayResult withoutAskedState(ReplayResult replayResult) {
+        return replayResult
+                .firstUnsolvedQuestion()
+                .map(nextQuestion -> hideStatesAfter(replayResult, nextQuestion.stepCount() - 1))
+                .orElse(replayResult);
+    }
+
     /// Returns the index of the last trace state that can be shown without revealing the
     /// answer to an exercise question. This is the state of the preceding question, or else
     /// the initial state.

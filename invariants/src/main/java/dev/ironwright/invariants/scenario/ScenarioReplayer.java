@@ -46,17 +46,6 @@ public final class ScenarioReplayer {
         return new ReplayRun(scenario).run();
     }
 
-    /// Returns the correct answer to a question in scenario syntax, unless the replay stops before
-    /// it or its path does not exist.
-    public Optional<String> correctAnswer(Scenario scenario, ReplayResult.GradedQuestion question) {
-        return replayRevealingAnswers(scenario)
-                .trace()
-                .filter(trace -> question.stepCount() < trace.length())
-                .flatMap(trace ->
-                        new StatePathResolver(trace.states().get(question.stepCount()))
-                                .valueTextAt(question.line().valuePath()));
-    }
-
     /// Returns the transition from a state that a step pattern selects.
     ///
     /// @return the transition, or empty unless exactly one matches

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.FieldCondition.ComparisonOperator;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,11 @@ final class StatePathResolver {
     /// The value at a path in the state, or the reason why the path does not resolve.
     private sealed interface PathResolution {
 
-        record ResolvedValue(Object value) implements PathResolution {}
+        record ResolvedValue(Object value, Type declaredType) implements PathResolution {
+            ResolvedValue(Object value) {
+                this(value, value.getClass());
+            }
+        }
 
         record Unresolved(String reason) implements PathResolution {}
     }
@@ -37,7 +42,7 @@ final class StatePathResolver {
     Optional<String> failureMessage(FieldCondition condition) {
         return switch (resolvePath(condition.fieldPath())) {
             case PathResolution.Unresolved(var reason) -> Optional.of(reason);
-            case PathResolution.ResolvedValue(var value) ->
+            case PathResolution.ResolvedValue(var value, var _) ->
                     conditionHolds(condition, value)
                             ? Optional.empty()
                             : Optional.of(
@@ -51,7 +56,7 @@ final class StatePathResolver {
     AnswerGrade gradeAnswer(ScenarioLine.QuestionLine question) {
         return switch (resolvePath(question.valuePath())) {
             case PathResolution.Unresolved _ -> AnswerGrade.NO_SUCH_PLACE;
-            case PathResolution.ResolvedValue(var value) ->
+            case PathResolution.ResolvedValue(var value, var _) ->
                     question.answer()
                             .map(answer ->
                                     answer.matchesCompletely(value)
@@ -61,10 +66,12 @@ final class StatePathResolver {
         };
     }
 
-    /// Returns the value at a path in scenario syntax, if the path exists.
-    Optional<String> valueTextAt(String path) {
-        return resolvePath(path) instanceof PathResolution.ResolvedValue(var value)
-                ? Optional.of(ValuePattern.exactPatternOf(value).toString())
+    /// Returns the key for a question about a path, if the path exists.
+    Optional<AnswerKey> answerKeyAt(String path, Collection<String> cardLabels) {
+        var answerTypes =
+                new AnswerTypes(state.hosts().stream().map(it -> it.id().toString()).toList());
+        return resolvePath(path) instanceof PathResolution.ResolvedValue(var value, var type)
+                ? Optional.of(new AnswerKey(path, value, answerTypes.convert(type), cardLabels))
                 : Optional.empty();
     }
 
@@ -89,7 +96,7 @@ final class StatePathResolver {
                 || pattern instanceof ValuePattern.WordPattern(var path)
                         && path.contains(".")
                         && resolvePath(path)
-                                instanceof PathResolution.ResolvedValue(var referencedValue)
+                                instanceof PathResolution.ResolvedValue(var referencedValue, var _)
                         && unwrapOptional(value).equals(unwrapOptional(referencedValue));
     }
 
@@ -107,7 +114,7 @@ final class StatePathResolver {
             return Optional.empty();
         }
         var operandText =
-                resolvePath(text) instanceof PathResolution.ResolvedValue(var resolvedValue)
+                resolvePath(text) instanceof PathResolution.ResolvedValue(var resolvedValue, var _)
                         ? unwrapOptional(resolvedValue).toString()
                         : text;
         try {
@@ -132,11 +139,15 @@ final class StatePathResolver {
         var resolution = resolveRoot(path.substring(0, rootNameEnd));
         var segmentMatcher = PATH_SEGMENT_PATTERN.matcher(path).region(rootNameEnd, path.length());
         while (segmentMatcher.lookingAt()
-                && resolution instanceof PathResolution.ResolvedValue(var value)) {
+                && resolution instanceof PathResolution.ResolvedValue(var value, var type)) {
+            var contentType =
+                    value instanceof Optional<?> ? AnswerTypes.typeArgument(type, 0) : type;
             resolution =
                     segmentMatcher.group(1) == null
-                            ? resolveElement(unwrapOptional(value), segmentMatcher.group(2))
-                            : resolveMember(unwrapOptional(value), segmentMatcher.group(1));
+                            ? resolveElement(
+                                    unwrapOptional(value), contentType, segmentMatcher.group(2))
+                            : resolveMember(
+                                    unwrapOptional(value), contentType, segmentMatcher.group(1));
             segmentMatcher.region(segmentMatcher.end(), path.length());
         }
         return resolution;
@@ -180,16 +191,18 @@ final class StatePathResolver {
                 : value;
     }
 
-    private static PathResolution resolveMember(Object value, String memberName) {
+    private static PathResolution resolveMember(Object value, Type type, String memberName) {
         return switch (value) {
             case Collection<?> elements when memberName.equals("size") ->
                     new PathResolution.ResolvedValue(elements.size());
             case Map<?, ?> map when memberName.equals("size") ->
                     new PathResolution.ResolvedValue(map.size());
             case Map<?, ?> map when memberName.equals("keys") ->
-                    new PathResolution.ResolvedValue(map.keySet());
+                    new PathResolution.ResolvedValue(
+                            map.keySet(), AnswerTypes.setOf(AnswerTypes.typeArgument(type, 0)));
             case List<?> list when memberName.equals("last") && !list.isEmpty() ->
-                    new PathResolution.ResolvedValue(list.getLast());
+                    new PathResolution.ResolvedValue(
+                            list.getLast(), AnswerTypes.typeArgument(type, 0));
             case Record record -> resolveRecordMember(record, memberName);
             default ->
                     new PathResolution.Unresolved(
@@ -203,7 +216,12 @@ final class StatePathResolver {
                 .or(() ->
                         findAccessorMethod(record, memberName)
                                 .map(method -> invoke(method, record)))
-                .<PathResolution>map(PathResolution.ResolvedValue::new)
+                .<PathResolution>map(value ->
+                        new PathResolution.ResolvedValue(
+                                value,
+                                findAccessorMethod(record, memberName)
+                                        .orElseThrow()
+                                        .getGenericReturnType()))
                 .orElseGet(() ->
                         new PathResolution.Unresolved(
                                 "there is no %s in %s; use one of %s"
@@ -244,15 +262,17 @@ final class StatePathResolver {
         }
     }
 
-    private static PathResolution resolveElement(Object value, String indexOrKey) {
+    private static PathResolution resolveElement(Object value, Type type, String indexOrKey) {
         return switch (value) {
             case List<?> list when indexOrKey.matches("\\d{1,9}") ->
                     Integer.parseInt(indexOrKey) < list.size()
                             ? new PathResolution.ResolvedValue(
-                                    list.get(Integer.parseInt(indexOrKey)))
+                                    list.get(Integer.parseInt(indexOrKey)),
+                                    AnswerTypes.typeArgument(type, 0))
                             : new PathResolution.Unresolved(
                                     "there is no [%s] in %s".formatted(indexOrKey, list));
-            case Map<?, ?> map -> resolveMapEntry(map, indexOrKey);
+            case Map<?, ?> map ->
+                    resolveMapEntry(map, AnswerTypes.typeArgument(type, 1), indexOrKey);
             default ->
                     new PathResolution.Unresolved(
                             "there is no [%s] in %s"
@@ -260,11 +280,13 @@ final class StatePathResolver {
         };
     }
 
-    private static PathResolution resolveMapEntry(Map<?, ?> map, String indexOrKey) {
+    private static PathResolution resolveMapEntry(
+            Map<?, ?> map, Type valueType, String indexOrKey) {
         return map.entrySet().stream()
                 .filter(entry -> entry.getKey().toString().equals(indexOrKey))
                 .findFirst()
-                .<PathResolution>map(entry -> new PathResolution.ResolvedValue(entry.getValue()))
+                .<PathResolution>map(
+                        entry -> new PathResolution.ResolvedValue(entry.getValue(), valueType))
                 .orElseGet(() ->
                         new PathResolution.Unresolved(
                                 "there is no [%s] in %s"

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironkv.KvMessage.*;
 
 import java.util.ArrayList;
+import java.util.List;
 
 /// Visualizes IronKV states.
 interface Pictures {
@@ -30,10 +31,21 @@ interface Pictures {
             }
             return column(
                     row(keys),
+                    text("ranges: " + state.delegationMap().lows().size()),
+                    column(acceptedNumbers(state)),
                     state.receivedPacket()
                             .map(it -> text("received " + label(it.message().m())))
                             .orElse(nothing()),
                     text("unacknowledged: " + state.sd().unAcked().size()));
+        }
+
+        /// Lists the highest sequence number that the host has accepted from each sender.
+        private List<Shape> acceptedNumbers(Host state) {
+            return state.sd().receiveState().entrySet().stream()
+                    .map(it -> "#" + it.getValue() + " from " + it.getKey())
+                    .sorted()
+                    .map(this::text)
+                    .toList();
         }
     }
 

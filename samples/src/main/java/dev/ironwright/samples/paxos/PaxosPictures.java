@@ -10,19 +10,30 @@ import dev.ironwright.samples.paxos.Paxos.Prepare;
 import dev.ironwright.samples.paxos.Paxos.Promise;
 import dev.ironwright.samples.paxos.Paxos.Proposer;
 import dev.ironwright.samples.paxos.Paxos.Vote;
+import dev.ironwright.samples.paxos.Paxos.Votes;
 
 /// Visualizes Paxos states, highlighting values that are proposed, voted for or learned.
 interface PaxosPictures {
 
-    /// Draws a proposer in the colour of its input value, highlighted once it has proposed.
+    /// Draws a proposer's own value, the highest vote reported to it, and its proposal.
     record ProposerPicture(At<Proposer> proposer) implements Picture {
         @Override
         public Shape shape() {
             var state = proposer.state();
-            var sofar = state.proposed() ? "proposed" : "promises: " + state.promised().size();
-            return box("wants " + state.wants() + "\nballot " + state.ballot() + "\n" + sofar)
-                    .colour(state.wants())
-                    .strong(state.proposed());
+            var value = state.newest().map(Vote::value).orElse(state.wants());
+            return column(
+                    text("wants " + state.wants()).colour(state.wants()),
+                    text("ballot " + state.ballot()),
+                    state.newest()
+                            .map(this::reportedVote)
+                            .orElse(state.promised().isEmpty() ? nothing() : box("heard no vote")),
+                    state.proposed()
+                            ? box("proposed " + value).colour(value).strong()
+                            : text("promises: " + state.promised().size()));
+        }
+
+        private Shape reportedVote(Vote vote) {
+            return box("heard " + vote.value() + " in " + vote.ballot()).colour(vote.value());
         }
     }
 
@@ -42,14 +53,35 @@ interface PaxosPictures {
         }
     }
 
-    /// Draws a learner and the value that it has learned, if any.
+    /// Draws the votes that a learner counts, and the value that it has learned, if any.
     record LearnerPicture(At<Learner> learner) implements Picture {
         @Override
         public Shape shape() {
             var state = learner.state();
-            return state.learned()
-                    .map(value -> box("learned " + value).colour(value).strong())
-                    .orElse(box("votes: " + state.voters().size()));
+            int voteCount = state.voters().size();
+            return column(
+                    text(
+                            voteCount == 0
+                                    ? "heard no vote"
+                                    : voteCount
+                                            + (voteCount == 1 ? " vote in " : " votes in ")
+                                            + state.ballot()),
+                    state.learned()
+                            .map(value -> box("learned " + value).colour(value).strong())
+                            .orElse(box("learned nothing")));
+        }
+    }
+
+    /// Draws the chosen values, which no host needs to know.
+    record ChosenPicture(Votes votes) implements Picture {
+        @Override
+        public Shape shape() {
+            var chosenValues =
+                    votes.chosen().stream()
+                            .sorted()
+                            .map(value -> box(value + " chosen").colour(value).strong())
+                            .toList();
+            return chosenValues.isEmpty() ? box("nothing chosen") : column(chosenValues);
         }
     }
 
@@ -59,7 +91,12 @@ interface PaxosPictures {
         public Shape shape() {
             return switch (packet.message()) {
                 case Prepare(int ballot) -> text("prepare " + ballot);
-                case Promise(int ballot, var _) -> text("promise " + ballot);
+                case Promise(int ballot, var vote) ->
+                        text(
+                                "promise "
+                                        + ballot
+                                        + vote.map(it -> ", " + it.value() + " in " + it.ballot())
+                                                .orElse(""));
                 case Accept(int ballot, var value) ->
                         text("accept " + ballot + " " + value).colour(value);
                 case Accepted(int ballot, var value) ->

@@ -27,6 +27,7 @@ interface RaftPictures {
             var part = box(state.part()).colour(state.term()).strong(state.leads());
             return column(
                             row(part, text("term " + state.term())),
+                            text(state.votedFor().map(it -> "voted for " + it).orElse("no vote")),
                             log.isEmpty() ? text("log empty") : row(log))
                     .at(0, server.id().index());
         }

@@ -23,7 +23,7 @@ interface Pictures {
                                 : box(name));
             }
             return column(
-                    row(role(), text("view " + state.view())),
+                    row(role(), text("view " + state.view()), text(state.commit() + " committed")),
                     state.log().isEmpty() ? text("log empty") : row(log),
                     state.isNormal()
                             ? nothing()

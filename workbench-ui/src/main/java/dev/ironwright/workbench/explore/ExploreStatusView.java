@@ -208,21 +208,6 @@ final class ExploreStatusView extends VBox {
                     label.setMinWidth(USE_PREF_SIZE);
                     claimResultRow.getChildren().addAll(Panes.spacer(), label);
                 });
-        viewModel
-                .scenario()
-                .questions()
-                .lastAnsweredQuestion()
-                .filter(it -> isPresenting && currentNode.depth() <= it.stepCount())
-                .ifPresent(it ->
-                        addMessage(
-                                statusRows,
-                                "Answer: in state %d, %s is %s."
-                                        .formatted(
-                                                TraceTree.displayNumber(it.stepCount()),
-                                                it.line().valuePath(),
-                                                it.line().answer().orElseThrow()),
-                                Feather.CHECK_CIRCLE,
-                                "standing-good"));
         if (currentNode.parent().isEmpty()) {
             addMessage(statusRows, scenarioIntroduction(), Feather.BOOK_OPEN, "standing-note");
         }
@@ -256,7 +241,7 @@ final class ExploreStatusView extends VBox {
             var claimResults = currentNode.claimResults().get();
             addViolations(statusRows, claimResults);
             var newGoals = currentNode.goalsReachedByLastCommand();
-            if (!newGoals.isEmpty()) {
+            if (!newGoals.isEmpty() && !viewModel.presentationModeProperty().get()) {
                 var statusRow =
                         createStatusRow(
                                 Feather.FLAG,

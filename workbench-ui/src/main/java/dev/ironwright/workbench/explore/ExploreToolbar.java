@@ -48,13 +48,16 @@ final class ExploreToolbar extends HBox {
     private final Button undoButton;
     private final Button redoButton;
     private final MenuButton explorationsMenu;
+    private final PresentationViewModel presentation;
 
     ExploreToolbar(
             ExploreViewModel viewModel,
+            PresentationViewModel presentation,
             FileChoosers fileChoosers,
             ObservableValue<List<LibraryEntry>> libraryEntries,
             ExploreContext context) {
         this.viewModel = viewModel;
+        this.presentation = presentation;
         getStyleClass().addAll("pane-head", "explore-head");
         setAlignment(Pos.CENTER_LEFT);
         restartButton =
@@ -64,10 +67,10 @@ final class ExploreToolbar extends HBox {
                         viewModel::goToInitialState);
         backButton =
                 Buttons.iconButton(
-                        Feather.CHEVRON_LEFT, "Step back (Alt+Left)", viewModel::stepBack);
+                        Feather.CHEVRON_LEFT, "Step back (Alt+Left)", presentation::goBack);
         forwardButton =
                 Buttons.iconButton(
-                        Feather.CHEVRON_RIGHT, "Step forward (Alt+Right)", viewModel::stepForward);
+                        Feather.CHEVRON_RIGHT, "Step forward (Alt+Right)", presentation::goForward);
         undoButton = Buttons.iconButton(Feather.CORNER_UP_LEFT, "Undo (Ctrl+Z)", viewModel::undo);
         redoButton =
                 Buttons.iconButton(Feather.CORNER_UP_RIGHT, "Redo (Ctrl+Shift+Z)", viewModel::redo);
@@ -105,7 +108,9 @@ final class ExploreToolbar extends HBox {
                         Buttons.iconButton(
                                 Feather.ROTATE_CCW,
                                 "Restart with the current model and bounds",
-                                context.onRestart()));
+                                context.onRestart()),
+                        createLeaveButton());
+        viewModel.scenario().questions().openedScenarioProperty().subscribe(this::updateControls);
         viewModel.positionChangeCountProperty().subscribe(_ -> updateControls());
         viewModel
                 .initialStatesProperty()
@@ -122,6 +127,18 @@ final class ExploreToolbar extends HBox {
                         viewModel.network()::toggleEditor);
         button.setId("edit-network");
         return button;
+    }
+
+    private Button createLeaveButton() {
+        var presentationMode = viewModel.presentationModeProperty();
+        var leaveButton =
+                Buttons.iconButton(
+                        Feather.X,
+                        "Leave presentation mode (Esc)",
+                        () -> presentationMode.set(false));
+        leaveButton.setId("leave-presentation");
+        presentationMode.subscribe(isPresenting -> Panes.setShown(leaveButton, isPresenting));
+        return leaveButton;
     }
 
     private HBox createSearchAndScenarioBar(Command searchCommand, MenuButton scenariosMenu) {
@@ -171,7 +188,7 @@ final class ExploreToolbar extends HBox {
                                         .formatted(
                                                 TraceTree.displayNumber(
                                                         currentTree.currentNode().depth()),
-                                                currentTree.activePath().size()))
+                                                presentation.pathLength(currentTree)))
                         .orElse(""));
         boolean atRoot =
                 tree.filter(currentTree -> currentTree.currentNode().parent().isPresent())
@@ -183,7 +200,9 @@ final class ExploreToolbar extends HBox {
         Panes.setShown(
                 explorationsMenu, viewModel.explorationHistory().explorationLocations().size() > 1);
         forwardButton.setDisable(
-                tree.filter(currentTree -> currentTree.currentNode().lastVisitedChild().isPresent())
+                tree.filter(currentTree ->
+                                currentTree.currentNode().depth() + 1
+                                        < presentation.pathLength(currentTree))
                         .isEmpty());
     }
 

@@ -27,7 +27,6 @@ import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
-import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -50,6 +49,9 @@ public final class ExploreView extends StackPane {
     private final ActionListView actionListView;
     private final QuizQuestionPane questionPane;
     private final HostsView hostsView;
+    private final PresentationViewModel presentation;
+    private final PresentationPane presentationPane;
+    private final PresentedQuestionPane presentedQuestionPane;
 
     private final TabPane detailTabs;
     private final StackPane actionsPane = new StackPane();
@@ -68,35 +70,19 @@ public final class ExploreView extends StackPane {
         this.viewModel = viewModel;
         getStyleClass().add("explore");
         actionListView = new ActionListView(viewModel.actionList());
-        questionPane =
-                new QuizQuestionPane(
-                        viewModel.scenario().questions(), viewModel.presentationModeProperty());
-
+        questionPane = new QuizQuestionPane(viewModel.scenario().questions());
+        presentation = new PresentationViewModel(viewModel);
+        presentedQuestionPane =
+                new PresentedQuestionPane(presentation, viewModel.scenario().questions());
         hostsView = new HostsView(viewModel.hosts(), palette);
         hostsView.rowCountProperty().subscribe(() -> Platform.runLater(this::positionHostsDivider));
         detailTabs = createDetailTabs();
-        var hostsAndStatus =
-                new VBox(
-                        new NetworkBar(viewModel),
-                        hostsView,
-                        new ExploreStatusView(
-                                viewModel,
-                                context.isModelOutdated(),
-                                context.onRestart(),
-                                context.onReplay(),
-                                context.onShowClaimSource()));
+        presentationPane = new PresentationPane(hostsView);
         VBox.setVgrow(hostsView, Priority.ALWAYS);
         sidebar.getItems().setAll(actionsPane, new ExplorationTreeView(viewModel));
         sidebar.setMinWidth(230);
-        detailsSplit
-                .getItems()
-                .setAll(
-                        createDiagramPane(
-                                new SequenceDiagramView(viewModel.traceViewModel(), palette),
-                                context.alternativeDiagrams()),
-                        detailTabs);
         detailsSplit.setMinHeight(90);
-        centreSplit.getItems().setAll(hostsAndStatus, detailsSplit);
+        arrangePanesByMode(palette, context);
         columnsSplit.getItems().setAll(sidebar, centreSplit);
         var placeholder =
                 new PlaceholderPane(
@@ -104,18 +90,23 @@ public final class ExploreView extends StackPane {
                         "No model to explore",
                         "Open a protocol from the library to step through it, or open a scenario"
                                 + " and continue from any of its steps.");
-        var contentStack = new StackPane(placeholder, columnsSplit);
+        var contentStack = new StackPane(placeholder, columnsSplit, presentationPane);
         VBox.setVgrow(contentStack, Priority.ALWAYS);
         getChildren()
                 .add(
                         new VBox(
                                 new ExploreToolbar(
-                                        viewModel, fileChoosers, libraryEntries, context),
+                                        viewModel,
+                                        presentation,
+                                        fileChoosers,
+                                        libraryEntries,
+                                        context),
                                 contentStack));
         Runnable updateVisibility =
                 () -> {
                     var hasContent = hasContent();
-                    Panes.setShown(columnsSplit, hasContent);
+                    Panes.setShown(columnsSplit, hasContent && !isPresenting());
+                    Panes.setShown(presentationPane, hasContent && isPresenting());
                     Panes.setShown(placeholder, !hasContent);
                     updateLayout();
                 };
@@ -125,7 +116,56 @@ public final class ExploreView extends StackPane {
         viewModel.scenario().questions().openedScenarioProperty().subscribe(updateVisibility);
         viewModel.scenario().statusMessageProperty().subscribe(updateVisibility);
         updateVisibility.run();
-        addEventFilter(KeyEvent.KEY_PRESSED, this::handlePresentationKey);
+    }
+
+    /// Places the panes that both modes show, and moves them when the mode changes.
+    private void arrangePanesByMode(ObservableValue<Palette> palette, ExploreContext context) {
+        var statusView =
+                new ExploreStatusView(
+                        viewModel,
+                        context.isModelOutdated(),
+                        context.onRestart(),
+                        context.onReplay(),
+                        context.onShowClaimSource());
+        var networkBar = new NetworkBar(viewModel);
+        var diagramPane =
+                createDiagramPane(
+                        new SequenceDiagramView(viewModel.traceViewModel(), palette),
+                        context.alternativeDiagrams());
+        var hostsAndStatus = new VBox();
+        var diagramHolder = new StackPane();
+        detailsSplit.getItems().setAll(diagramHolder, detailTabs);
+        centreSplit.getItems().setAll(hostsAndStatus, detailsSplit);
+        var presentationKeys = new PresentationKeys(presentation);
+        viewModel
+                .presentationModeProperty()
+                .subscribe(isPresenting -> {
+                    pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), isPresenting);
+                    if (isPresenting) {
+                        presentationPane.adoptNodes(
+                                diagramPane, networkBar, statusView, presentedQuestionPane);
+                        addEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
+                    } else {
+                        hostsAndStatus.getChildren().setAll(networkBar, hostsView, statusView);
+                        diagramHolder.getChildren().setAll(diagramPane);
+                        removeEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
+                    }
+                });
+        viewModel.sessionProperty().subscribe(presentationPane::resetReservedHeight);
+        presentation.slideProperty().subscribe((_, _) -> focusSlide());
+    }
+
+    private boolean isPresenting() {
+        return viewModel.presentationModeProperty().get();
+    }
+
+    /// In presentation mode, focuses the answer field at a question, and otherwise the hosts.
+    private void focusSlide() {
+        if (isPresenting() && presentation.slideProperty().get().askedQuestion().isPresent()) {
+            presentedQuestionPane.focusField();
+        } else if (isPresenting() && !hostsView.isFocusWithin()) {
+            hostsView.requestFocus();
+        }
     }
 
     private boolean hasContent() {
@@ -138,46 +178,21 @@ public final class ExploreView extends StackPane {
 
     /// Takes the focus, so that keys work at once.
     public void takeFocus() {
-        if (viewModel.presentationModeProperty().get()) {
-            hostsView.requestFocus();
-        } else {
+        if (!isPresenting()) {
             actionListView.takeFocus();
         }
         updateLayout();
     }
 
-    /// Adds or removes panes when presentation mode or the quiz question changes. Presentation
-    /// mode shows only the hosts, the diagram and the current quiz question.
+    /// Shows an open quiz question in place of the action list.
     private void updateLayout() {
-        boolean isPresenting = viewModel.presentationModeProperty().get();
-        boolean showsQuestion =
-                viewModel.scenario().questions().currentQuestion().isPresent()
-                        && (!isPresenting
-                                || viewModel
-                                        .explorationTree()
-                                        .filter(it ->
-                                                it.currentNode().lastVisitedChild().isPresent())
-                                        .isEmpty());
-        pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), isPresenting);
-        boolean layoutChanged =
-                setPaneIncluded(detailsSplit, questionPane, 0, isPresenting && showsQuestion);
-        layoutChanged |=
-                setPaneIncluded(
-                        detailsSplit, detailTabs, detailsSplit.getItems().size(), !isPresenting);
-        layoutChanged |= setPaneIncluded(columnsSplit, sidebar, 0, !isPresenting);
-        var sidePanes =
-                List.<Node>of(showsQuestion && !isPresenting ? questionPane : actionListView);
+        boolean showsQuestion = viewModel.scenario().questions().currentQuestion().isPresent();
+        var sidePanes = List.<Node>of(showsQuestion ? questionPane : actionListView);
         if (!actionsPane.getChildren().equals(sidePanes)) {
             actionsPane.getChildren().setAll(sidePanes);
         }
-        if (isPresenting
-                && !hostsView.isFocusWithin()
-                && !(showsQuestion && questionPane.isFocusWithin())) {
-            hostsView.requestFocus();
-        }
-        if ((layoutChanged || !dividersPositioned)
-                && getScene() != null
-                && columnsSplit.isVisible()) {
+        focusSlide();
+        if (!dividersPositioned && getScene() != null && columnsSplit.isVisible()) {
             dividersPositioned = true;
             // A split pane sets its own positions in the first layout of a new item.
             Panes.runAfterLayout(this, () -> Panes.runAfterLayout(this, this::positionDividers));
@@ -185,12 +200,11 @@ public final class ExploreView extends StackPane {
     }
 
     private void positionDividers() {
-        boolean isPresenting = viewModel.presentationModeProperty().get();
         boolean isComparing = viewModel.inspection().comparedNodeProperty().get().isPresent();
         columnsSplit.setDividerPositions(SIDEBAR_WIDTH_FRACTION);
         sidebar.setDividerPositions(0.6);
         positionHostsDivider();
-        detailsSplit.setDividerPositions(isPresenting || isComparing ? 0.42 : 0.6);
+        detailsSplit.setDividerPositions(isComparing ? 0.42 : 0.6);
     }
 
     private void positionHostsDivider() {
@@ -201,39 +215,6 @@ public final class ExploreView extends StackPane {
                         height / Math.max(1, centreSplit.getHeight()),
                         0.35,
                         rowCount > 1 ? 0.7 : 0.55));
-    }
-
-    private static boolean setPaneIncluded(
-            SplitPane splitPane, Node pane, int index, boolean shouldInclude) {
-        if (splitPane.getItems().contains(pane) == shouldInclude) {
-            return false;
-        }
-        if (shouldInclude) {
-            splitPane.getItems().add(index, pane);
-        } else {
-            splitPane.getItems().remove(pane);
-        }
-        return true;
-    }
-
-    /// In presentation mode, steps forward or back on the arrow and page keys, which slide
-    /// clickers send.
-    private void handlePresentationKey(KeyEvent event) {
-        if (!viewModel.presentationModeProperty().get()
-                || event.getTarget() instanceof TextInputControl
-                || event.isAltDown()
-                || event.isShortcutDown()) {
-            return;
-        }
-        switch (event.getCode()) {
-            case RIGHT, DOWN, PAGE_DOWN -> viewModel.stepForward();
-            case LEFT, UP, PAGE_UP -> viewModel.stepBack();
-            case HOME -> viewModel.goToInitialState();
-            default -> {
-                return;
-            }
-        }
-        event.consume();
     }
 
     private static SplitPane verticalSplit() {

@@ -96,7 +96,7 @@ public final class ScenarioViewModel {
         this.services = services;
         this.threads = threads;
         backgroundJob = new BackgroundJob<>(threads);
-        questions = new ScenarioQuiz(threads, this::showUnlockedStates);
+        questions = new ScenarioQuiz(this::showUnlockedStates);
     }
 
     /// The questions of an opened scenario.
@@ -291,13 +291,7 @@ public final class ScenarioViewModel {
                 new ConfiguredModel(
                         modelNameOrPath, openedModel, instance, Plan.DEFAULT, commandLine);
         var exploredModel = new ExploredModel(services.explorerFactory(), instance, Plan.DEFAULT);
-        var exploration = exploredModel.exploration(false);
-        return new OpenedScenario(
-                scenario,
-                configuredModel,
-                exploredModel,
-                exploration.initialStates(),
-                exploration.replay(scenario));
+        return OpenedScenario.replay(scenario, configuredModel, exploredModel);
     }
 
     /// Displays a scenario that has been replayed. If the replay failed before its first
@@ -337,7 +331,7 @@ public final class ScenarioViewModel {
     }
 
     /// Reveals the next states of the scenario after a quiz question was answered correctly.
-    /// In presentation mode, the selection moves forward by only one step.
+    /// In presentation mode, the current state stays selected.
     private void showUnlockedStates(OpenedScenario openedScenario) {
         var tree = exploreViewModel.explorationTree();
         var trace = openedScenario.replayResult().trace();
@@ -348,15 +342,11 @@ public final class ScenarioViewModel {
         }
         questions.startQuiz(openedScenario, tree);
         if (exploreViewModel.presentationModeProperty().get()) {
-            int nextDepth = tree.get().currentNode().depth() + 1;
+            var currentNode = tree.get().currentNode();
             runWithoutMarkingUnsaved(
                     tree.get(),
-                    () -> {
-                        ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get());
-                        exploreViewModel.addTrace(
-                                trace.get(),
-                                nodes -> nodes.get(Math.min(nextDepth, nodes.size() - 1)));
-                    });
+                    () -> ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get()));
+            tree.get().moveTo(currentNode);
             return;
         }
         ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get());

@@ -67,8 +67,8 @@ final class CachingExplorer implements InteractiveExplorer {
     }
 
     @Override
-    public ReplayResult replay(Scenario scenario) {
-        return new ScenarioReplayer(instance).replay(scenario);
+    public ReplayResult replayRevealingAnswers(Scenario scenario) {
+        return new ScenarioReplayer(instance).replayRevealingAnswers(scenario);
     }
 
     @Override

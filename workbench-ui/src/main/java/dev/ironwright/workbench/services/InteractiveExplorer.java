@@ -28,8 +28,8 @@ public interface InteractiveExplorer {
     /// Evaluates the claims on the last state and step of a trace.
     ClaimResults evaluateClaims(Trace trace);
 
-    /// Replays a scenario.
-    ReplayResult replay(Scenario scenario);
+    /// Replays a scenario, including the states that its questions ask about.
+    ReplayResult replayRevealingAnswers(Scenario scenario);
 
     /// Searches for the shortest path from a state to a target.
     ShortestPathFinder.PathResult shortestPath(

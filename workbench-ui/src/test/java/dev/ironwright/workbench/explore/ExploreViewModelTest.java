@@ -240,7 +240,7 @@ class ExploreViewModelTest {
         assertEquals("false is incorrect.", answers.feedbackProperty().get());
         answers.submitAnswer("tr(ue");
         settle();
-        assertTrue(answers.feedbackProperty().get().startsWith("expected ="));
+        assertTrue(answers.feedbackProperty().get().endsWith("Write one of true, false."));
         answers.submitAnswer("true");
         settle();
         assertEquals(1, explore.explorationTree().orElseThrow().activePath().size());

@@ -119,7 +119,10 @@ class MenuBarWindowTest {
     }
 
     private static void choose(OpenWindow window, String title, String item) {
-        var menu = open(window, title);
+        clickItem(open(window, title), item);
+    }
+
+    static void clickItem(ContextMenu menu, String item) {
         Fx.run(() ->
                 click(
                         menu.getScene().getRoot().lookupAll(".menu-item").stream()
@@ -135,7 +138,7 @@ class MenuBarWindowTest {
         robot.mouseClick(MouseButton.PRIMARY);
     }
 
-    private static Optional<ContextMenu> shownMenu() {
+    static Optional<ContextMenu> shownMenu() {
         return Window.getWindows().stream()
                 .filter(ContextMenu.class::isInstance)
                 .map(ContextMenu.class::cast)

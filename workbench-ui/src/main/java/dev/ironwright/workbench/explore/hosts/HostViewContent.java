@@ -27,6 +27,9 @@ record HostViewContent(
         Map<Packet<?>, Shape> packetLabels) {
     static final String SHARED_CARD_NAME = "shared";
 
+    /// The name of the card that pictures values which no host can read.
+    private static final String OBSERVER_CARD_NAME = "observer";
+
     /// The number of fields in the picture of a state that the model does not draw.
     private static final int MAX_FIELDS_SHOWN = 6;
 
@@ -72,7 +75,11 @@ record HostViewContent(
         sharedPicture.ifPresent(it ->
                 cards.add(
                         new CardContent(
-                                SHARED_CARD_NAME, Optional.empty(), roles.size(), it, false)));
+                                state.shared().isEmpty() ? OBSERVER_CARD_NAME : SHARED_CARD_NAME,
+                                Optional.empty(),
+                                roles.size(),
+                                it,
+                                false)));
         var packetLabels = new HashMap<>(pictures.packetShapes());
         packets.forEach(packet -> packetLabels.computeIfAbsent(packet, _ -> defaultLabel(packet)));
         return new HostViewContent(cards, packetsInFlight, packetLabels);

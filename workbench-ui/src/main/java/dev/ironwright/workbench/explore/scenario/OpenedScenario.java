@@ -1,9 +1,14 @@
 package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.picture.StatePicture;
+import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.invariants.scenario.QuizReplay;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.protocols.Shape;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -15,36 +20,78 @@ import java.util.stream.Stream;
 
 /// A loaded scenario, its model and the result of replaying it.
 public record OpenedScenario(
-        Scenario scenario,
         ConfiguredModel configuredModel,
         ExploredModel exploredModel,
         List<GlobalState> initialStates,
-        ReplayResult replayResult) {
+        QuizReplay quizReplay) {
 
     public OpenedScenario {
         initialStates = List.copyOf(initialStates);
     }
 
-    /// Replays a changed scenario against the same model.
-    OpenedScenario withScenario(Scenario newScenario) {
+    /// Replays a scenario, and prepares its questions. Runs model code.
+    public static OpenedScenario replay(
+            Scenario scenario, ConfiguredModel configuredModel, ExploredModel exploredModel) {
+        var explorer = exploredModel.exploration(false);
+        var completeReplay = explorer.replayRevealingAnswers(scenario);
+        var picturedStates =
+                completeReplay
+                        .trace()
+                        .filter(_ -> !completeReplay.questions().isEmpty())
+                        .map(Trace::states)
+                        .orElse(List.of());
+        var cardLabels =
+                StatePictures.drawStates(configuredModel.instance(), picturedStates).stream()
+                        .flatMap(picture -> picture.items().stream())
+                        .filter(item ->
+                                !(item.subject() instanceof StatePicture.DepictedSubject.Packet))
+                        .flatMap(item -> labelsOf(item.shape()))
+                        .distinct()
+                        .toList();
         return new OpenedScenario(
-                newScenario,
                 configuredModel,
                 exploredModel,
-                initialStates,
-                exploredModel.exploration(false).replay(newScenario));
+                explorer.initialStates(),
+                QuizReplay.of(completeReplay, cardLabels));
+    }
+
+    private static Stream<String> labelsOf(Shape shape) {
+        return Stream.concat(
+                Stream.of(shape.label()), shape.parts().stream().flatMap(OpenedScenario::labelsOf));
+    }
+
+    /// Returns the scenario, with the answers given so far.
+    public Scenario scenario() {
+        return replayResult().scenario();
+    }
+
+    /// Returns the replay without the states that open questions hide.
+    public ReplayResult replayResult() {
+        return quizReplay.visibleReplay();
+    }
+
+    /// Replays a changed scenario against the same model.
+    OpenedScenario withScenario(Scenario newScenario) {
+        return withReplay(
+                QuizReplay.of(
+                        exploredModel.exploration(false).replayRevealingAnswers(newScenario),
+                        List.of()));
+    }
+
+    OpenedScenario withReplay(QuizReplay newReplay) {
+        return new OpenedScenario(configuredModel, exploredModel, initialStates, newReplay);
     }
 
     /// Returns the number of visible steps, or -1 if even the initial state is hidden.
     int visibleStepCount() {
-        return replayResult.trace().map(trace -> trace.transitions().size()).orElse(-1);
+        return replayResult().trace().map(trace -> trace.transitions().size()).orElse(-1);
     }
 
     /// Returns the scenario's lines from the first hidden step on.
     List<ScenarioLine> hiddenLines() {
         var hiddenLines = new ArrayList<ScenarioLine>();
         int stepCount = 0;
-        for (var line : scenario.lines()) {
+        for (var line : scenario().lines()) {
             stepCount += line instanceof ScenarioLine.StepLine ? 1 : 0;
             if (stepCount > visibleStepCount()) {
                 hiddenLines.add(line);
@@ -57,11 +104,11 @@ public record OpenedScenario(
     void annotatePath(List<ExplorationNode> pathNodes) {
         record PositionedLine(int stateIndex, ScenarioLine line) {}
         Stream.of(
-                        replayResult.notes().stream()
+                        replayResult().notes().stream()
                                 .map(it -> new PositionedLine(it.stepCount(), it.line())),
-                        replayResult.checkResults().stream()
+                        replayResult().checkResults().stream()
                                 .map(it -> new PositionedLine(it.stepCount(), it.line())),
-                        replayResult.questions().stream()
+                        replayResult().questions().stream()
                                 .map(it -> new PositionedLine(it.stepCount(), it.line())))
                 .flatMap(positionedLine -> positionedLine)
                 .filter(positionedLine -> positionedLine.stateIndex() <= visibleStepCount())

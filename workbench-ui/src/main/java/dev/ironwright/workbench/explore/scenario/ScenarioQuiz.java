@@ -1,13 +1,10 @@
 package dev.ironwright.workbench.explore.scenario;
 
-import dev.ironwright.invariants.scenario.AnswerGrade;
-import dev.ironwright.invariants.scenario.ReplayResult;
-import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.AnswerKey;
+import dev.ironwright.invariants.scenario.QuizQuestion;
+import dev.ironwright.invariants.scenario.QuizReplay;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
-import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -24,19 +21,19 @@ import java.util.function.Consumer;
 /// disabled, until the current question is answered correctly.
 public final class ScenarioQuiz {
 
-    static final String CORRECT_FEEDBACK = "Correct.";
+    public static final String CORRECT_FEEDBACK = "Correct.";
 
-    private final Threads threads;
-    private final Consumer<OpenedScenario> onCorrectAnswer;
+    private static final String MISMATCH_FEEDBACK = "The question does not match the model.";
+
+    private final Consumer<OpenedScenario> onStatesUnlocked;
     private final Map<ExplorationTree, OpenedScenario> scenariosByTree = new HashMap<>();
     private final ReadOnlyObjectWrapper<Optional<OpenedScenario>> openedScenario =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper answerFeedback = new ReadOnlyStringWrapper("");
 
-    /// @param onCorrectAnswer shows the states that a correct answer unlocks
-    public ScenarioQuiz(Threads threads, Consumer<OpenedScenario> onCorrectAnswer) {
-        this.threads = threads;
-        this.onCorrectAnswer = onCorrectAnswer;
+    /// @param onStatesUnlocked adds the states that have become visible to the exploration
+    public ScenarioQuiz(Consumer<OpenedScenario> onStatesUnlocked) {
+        this.onStatesUnlocked = onStatesUnlocked;
     }
 
     public ReadOnlyObjectProperty<Optional<OpenedScenario>> openedScenarioProperty() {
@@ -49,8 +46,13 @@ public final class ScenarioQuiz {
     }
 
     /// Returns the open question, if any.
-    public Optional<ReplayResult.GradedQuestion> currentQuestion() {
-        return openedScenario.get().flatMap(it -> it.replayResult().firstUnsolvedQuestion());
+    public Optional<QuizQuestion> currentQuestion() {
+        return quizReplay().flatMap(QuizReplay::firstUnsolvedQuestion);
+    }
+
+    /// Returns the replay of the current exploration's scenario, if it has one.
+    public Optional<QuizReplay> quizReplay() {
+        return openedScenario.get().map(OpenedScenario::quizReplay);
     }
 
     /// Starts asking the questions of a scenario.
@@ -63,13 +65,17 @@ public final class ScenarioQuiz {
 
     /// Resumes the questions of an exploration that the user returns to.
     public void resumeQuiz(ExplorationTree tree) {
-        answerFeedback.set("");
+        clearFeedback();
         openedScenario.set(Optional.ofNullable(scenariosByTree.get(tree)));
     }
 
     public void leaveQuiz() {
-        answerFeedback.set("");
+        clearFeedback();
         openedScenario.set(Optional.empty());
+    }
+
+    public void clearFeedback() {
+        answerFeedback.set("");
     }
 
     /// Returns the lines of an exploration's scenario that open questions still hide.
@@ -80,86 +86,59 @@ public final class ScenarioQuiz {
     }
 
     /// Answers the open question.
-    ///
-    /// @param answerText the answer, in scenario syntax
     public void submitAnswer(String answerText) {
-        var currentScenario = openedScenario.get();
-        var question = currentQuestion();
-        if (question.isEmpty() || answerText.isBlank()) {
-            return;
+        currentQuestion().ifPresent(question -> submitAnswer(question, answerText));
+    }
+
+    /// Answers the open question or an earlier one, and returns true if the answer is correct.
+    public boolean submitAnswer(QuizQuestion question, String answerText) {
+        if (answerText.isBlank()) {
+            return false;
         }
-        try {
-            var answeredScenario =
-                    withAnswer(
-                            currentScenario.orElseThrow().scenario(),
-                            question.get().line(),
-                            answerText);
-            threads.submit(
-                    () -> currentScenario.get().withScenario(answeredScenario),
-                    replayedScenario -> {
-                        if (openedScenario.get().equals(currentScenario)) {
-                            gradeAnswer(replayedScenario, answerText);
-                        }
-                    },
-                    failure -> answerFeedback.set(String.valueOf(failure.getMessage())));
-        } catch (ScenarioSyntaxException e) {
-            answerFeedback.set(e.problem());
+        if (question.answerKey().isEmpty()) {
+            answerFeedback.set(MISMATCH_FEEDBACK);
+            return false;
         }
-    }
-
-    /// Fills in the correct answer, for a presenter.
-    public void revealAnswer() {
-        var currentScenario = openedScenario.get();
-        currentQuestion()
-                .ifPresent(question ->
-                        threads.submit(
-                                () ->
-                                        new ScenarioReplayer(
-                                                        currentScenario
-                                                                .orElseThrow()
-                                                                .configuredModel()
-                                                                .instance())
-                                                .correctAnswer(
-                                                        currentScenario.get().scenario(), question),
-                                solution -> {
-                                    if (openedScenario.get().equals(currentScenario)) {
-                                        solution.ifPresentOrElse(
-                                                this::submitAnswer,
-                                                () ->
-                                                        answerFeedback.set(
-                                                                "The question does not match the"
-                                                                        + " model."));
-                                    }
-                                }));
-    }
-
-    /// Returns the last question that was answered, with its answer.
-    public Optional<ReplayResult.GradedQuestion> lastAnsweredQuestion() {
-        return openedScenario.get().stream()
-                .flatMap(it ->
-                        it.replayResult().questions().stream()
-                                .takeWhile(gradedQuestion ->
-                                        gradedQuestion.grade() == AnswerGrade.RIGHT))
-                .reduce((_, laterQuestion) -> laterQuestion);
-    }
-
-    private static Scenario withAnswer(
-            Scenario scenario, ScenarioLine.QuestionLine question, String answerText) {
-        var answerLine =
-                ScenarioLine.parse(question.withAnswer(Optional.empty()) + " == " + answerText);
-        return scenario.withLines(
-                scenario.lines().stream()
-                        .map(line -> line.equals(question) ? answerLine : line)
-                        .toList());
-    }
-
-    private void gradeAnswer(OpenedScenario replayedScenario, String answerText) {
-        var nextQuestion = replayedScenario.replayResult().firstUnsolvedQuestion();
-        if (nextQuestion.filter(it -> it.grade() == AnswerGrade.WRONG).isPresent()) {
-            answerFeedback.set(answerText.strip() + " is incorrect.");
-            return;
+        var answerKey = question.answerKey().get();
+        var verdict = answerKey.judge(answerText);
+        if (verdict == AnswerKey.Verdict.CORRECT) {
+            revealAnswer(question);
         }
-        onCorrectAnswer.accept(replayedScenario);
-        answerFeedback.set(CORRECT_FEEDBACK);
+        answerFeedback.set(
+                switch (verdict) {
+                    case CORRECT -> CORRECT_FEEDBACK;
+                    case INCORRECT -> answerText.strip() + " is incorrect.";
+                    case NOT_UNDERSTOOD ->
+                            "“%s” is not in the form of an answer. %s"
+                                    .formatted(answerText.strip(), answerKey.formHint());
+                });
+        return verdict == AnswerKey.Verdict.CORRECT;
+    }
+
+    /// Fills in the correct answer. Returns false if the question has none.
+    public boolean revealAnswer(QuizQuestion question) {
+        if (question.answerKey().isEmpty()) {
+            answerFeedback.set(MISMATCH_FEEDBACK);
+            return false;
+        }
+        if (currentQuestion().filter(question::equals).isPresent()) {
+            var scenario = openedScenario.get().orElseThrow();
+            onStatesUnlocked.accept(
+                    scenario.withReplay(scenario.quizReplay().withCorrectAnswer(question)));
+        }
+        return true;
+    }
+
+    /// Uncovers the states before the one that the open question asks about.
+    public void unlockLeadingSteps() {
+        openedScenario
+                .get()
+                .ifPresent(scenario -> {
+                    var unlockedScenario =
+                            scenario.withReplay(scenario.quizReplay().withLeadingSteps());
+                    if (unlockedScenario.visibleStepCount() > scenario.visibleStepCount()) {
+                        onStatesUnlocked.accept(unlockedScenario);
+                    }
+                });
     }
 }

@@ -1,0 +1,42 @@
+package dev.ironwright.workbench.explore;
+
+import javafx.event.EventHandler;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+/// Handles the keys that presenters' remote controls send.
+record PresentationKeys(PresentationViewModel presentation) implements EventHandler<KeyEvent> {
+    @Override
+    public void handle(KeyEvent event) {
+        if (event.isShortcutDown() || isNeededByTarget(event)) {
+            return;
+        }
+        switch (event.getCode()) {
+            case RIGHT, DOWN, PAGE_DOWN, SPACE -> presentation.goForward();
+            case LEFT, UP, PAGE_UP -> presentation.goBack();
+            case HOME -> presentation.goToStart();
+            // A remote control's "start" button sends F5, which must not start a search.
+            case F5 -> {}
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+
+    /// Returns true for the keys that press a focused button or edit a partly typed answer.
+    private static boolean isNeededByTarget(KeyEvent event) {
+        return switch (event.getTarget()) {
+            case TextInputControl field ->
+                    switch (event.getCode()) {
+                        case LEFT, RIGHT, HOME, SPACE ->
+                                field.getSelection().getLength() < field.getLength();
+                        default -> false;
+                    };
+            case ButtonBase _ -> event.getCode() == KeyCode.SPACE;
+            case null, default -> false;
+        };
+    }
+}
