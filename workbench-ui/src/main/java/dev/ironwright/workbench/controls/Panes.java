@@ -47,6 +47,14 @@ public final class Panes {
         node.setManaged(visible);
     }
 
+    /// Moves the focus from a pane's control to the pane. Call it before replacing the controls,
+    /// or the focus would return to the start of the window.
+    public static void keepFocusWithin(Node pane) {
+        if (pane.isFocusWithin()) {
+            pane.requestFocus();
+        }
+    }
+
     /// Adds each node to the pane when it first becomes visible, preserving their order. Until
     /// then, a node costs no styling or layout.
     public static void addWhenShown(Pane pane, Node... nodes) {

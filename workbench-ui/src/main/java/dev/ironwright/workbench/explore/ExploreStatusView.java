@@ -120,6 +120,7 @@ final class ExploreStatusView extends VBox {
                 .explorationTree()
                 .map(ExplorationTree::currentNode)
                 .ifPresent(currentNode -> addStateDetails(statusRows, currentNode));
+        Panes.keepFocusWithin(this);
         getChildren().setAll(statusRows);
         Panes.setShown(this, !statusRows.isEmpty());
     }

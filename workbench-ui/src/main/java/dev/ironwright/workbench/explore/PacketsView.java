@@ -5,6 +5,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.explore.hosts.PacketRow;
 import dev.ironwright.workbench.trace.model.FieldDiff;
@@ -26,6 +27,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -43,10 +45,12 @@ final class PacketsView extends ListView<PacketRow> {
                         Feather.MAIL,
                         "No packets to receive",
                         "No packet can be received in this state."));
-        viewModel
-                .actionList()
-                .visiblePackets()
-                .subscribe(packetRows -> getItems().setAll(packetRows));
+        viewModel.actionList().visiblePackets().subscribe(this::showPackets);
+    }
+
+    private void showPackets(List<PacketRow> packetRows) {
+        Panes.keepFocusWithin(this);
+        getItems().setAll(packetRows);
     }
 
     private Optional<Instance> modelInstance() {

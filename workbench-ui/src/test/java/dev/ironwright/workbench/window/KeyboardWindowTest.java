@@ -80,6 +80,12 @@ class KeyboardWindowTest {
             assertFocusOn(window, "#host-server1");
             press(window, KeyCode.S);
             assertShows(window, "server1", "STOPPED");
+            Fx.run(() -> window.tab(1));
+            window.until("a packet", () -> window.shows(".packets .button-icon"));
+            Fx.run(() -> window.node(".packets .button-icon").requestFocus());
+            press(window, KeyCode.CONTROL, KeyCode.D);
+            assertFocusOn(window, ".packets");
+            press(window, KeyCode.CONTROL, KeyCode.Z);
 
             var tabStops = new HashSet<Node>();
             while (tabStops.add(Fx.call(() -> focusOwner(window)))) {
