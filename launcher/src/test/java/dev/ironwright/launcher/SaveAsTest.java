@@ -39,9 +39,14 @@ class SaveAsTest {
     @TempDir private Path folder;
 
     private Run export(String steps, String name) throws IOException {
+        return export("", steps, name);
+    }
+
+    private Run export(String settings, String steps, String name) throws IOException {
         Files.writeString(folder.resolve("Count.java"), MODEL);
         var scenario = folder.resolve("count.scenario");
-        Files.writeString(scenario, "Counting\nOne by one.\n\nmodel: Count.java\n\n" + steps);
+        Files.writeString(
+                scenario, "Counting\nOne by one.\n\nmodel: Count.java\n" + settings + "\n" + steps);
         var trace = folder.resolve("count.itf.json").toString();
         var replay = Run.of("scenario", scenario.toString(), "--trace", trace);
         assertEquals(0, replay.exit(), replay.err());
@@ -58,8 +63,6 @@ class SaveAsTest {
 
     private static final String STEPS_WITH_FAULTS =
             """
-            set: hosts=2
-
             host0: Tick
             #@ group host0
             host1: Tick
@@ -73,7 +76,8 @@ class SaveAsTest {
     @ValueSource(strings = {"svg", "html", "mmd", "puml"})
     void faultsOfAScenarioAreExportedDirectlyAndThroughATraceFile(String extension)
             throws IOException {
-        assertEquals(0, export(STEPS_WITH_FAULTS, "indirect." + extension).exit());
+        assertEquals(
+                0, export("set: hosts=2\n", STEPS_WITH_FAULTS, "indirect." + extension).exit());
         var run =
                 Run.of(
                         "scenario",
@@ -97,7 +101,7 @@ class SaveAsTest {
 
     @Test
     void hiddenActionIsOmittedFromTheExportButItsFaultsRemain() throws IOException {
-        export(STEPS_WITH_FAULTS, "all.mmd");
+        export("set: hosts=2\n", STEPS_WITH_FAULTS, "all.mmd");
         var scenario = folder.resolve("count.scenario").toString();
         var file = folder.resolve("hidden.mmd");
         var misspelledRun =

@@ -12,6 +12,7 @@ import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TreeCell;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
@@ -117,6 +118,9 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
         depthLabel.setAlignment(Pos.CENTER_RIGHT);
         var titleLabel = styledLabel(text, styleClass);
         titleLabel.setMinWidth(0);
+        if (styleClass.equals("visit-role")) {
+            titleLabel.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS); // Keeps the new role.
+        }
         var row = new HBox(6, depthLabel, titleLabel);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;

@@ -53,6 +53,7 @@ public final class HtmlManual {
                     "first-counterexample.png",
                     "first-fix.png",
                     "window.png",
+                    "view-change.png",
                     "picture-of-lock.svg",
                     "benchmarks-growth.svg");
 

@@ -9,13 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
+import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.SplitPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.robot.Robot;
 import javafx.stage.Window;
 
@@ -28,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Separates the old leader and its client from the majority with the mouse, heals the partition,
 /// and checks that the exported diagram tells what happened. Also captures the README's picture of
@@ -111,7 +116,7 @@ class PartitionWindowTest {
                     RUN);
             assertShows(window, "replica0", "GROUP B", "PRIMARY", "view 0", "#2");
             assertShows(window, "replica1", "GROUP A", "PRIMARY", "view 1");
-            window.screenshot("view-change", 1600, 1240);
+            captureReadmePicture(window);
             click(window, "#heal-deliver", RUN);
             assertShows(window, "replica0", "BACKUP", "view 1", "#2 ✓");
             assertShows(window, "client0", "#2 reply sent");
@@ -173,6 +178,91 @@ class PartitionWindowTest {
             assertTrue(diagram.contains("refused: has voted in this term"));
             assertFalse(diagram.contains("in flight"));
         }
+    }
+
+    @Test
+    void fieldLeadsToItsLastChangeAndASearchNamesItsStartingState() {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(window, "#host-server0 .host-timeout", RUN, "#host-server2 .host-stop");
+            // A Ctrl+click on server0's term, which may be scrolled out of view.
+            Fx.run(() ->
+                    window.all(".explore .field-free")
+                            .getFirst()
+                            .fireEvent(
+                                    new MouseEvent(
+                                            MouseEvent.MOUSE_CLICKED,
+                                            0,
+                                            0,
+                                            0,
+                                            0,
+                                            MouseButton.PRIMARY,
+                                            1,
+                                            false,
+                                            true,
+                                            false,
+                                            true,
+                                            false,
+                                            false,
+                                            false,
+                                            false,
+                                            false,
+                                            true,
+                                            null)));
+            window.until("the election", () -> tree(window).currentNode().depth() == 1);
+
+            window.press(KeyCode.CONTROL, KeyCode.F5);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    state -> !(state instanceof RunState.Idle));
+            Fx.run(() -> window.model().searchRun().stopSearch());
+            window.until(
+                    "the verdict",
+                    () ->
+                            window.all(".label").stream()
+                                    .anyMatch(it ->
+                                            String.valueOf(((Labeled) it).getText())
+                                                    .startsWith(
+                                                            "Searched from state 2, ignoring manual"
+                                                                    + " stops")));
+        }
+    }
+
+    @Test
+    void zoomThatFitsADiagramEndsWithAnotherModelOrAPresentation() {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(window, "#host-server0 .host-timeout", RUN);
+            var sequenceView =
+                    (SequenceDiagramView) Fx.call(() -> window.node(".explore .sequence"));
+            window.click(".explore #zoom-to-fit");
+            assertTrue(Fx.call(sequenceView::zoomFactor) < 1);
+            window.press(KeyCode.SHIFT, KeyCode.F11);
+            assertTrue(Fx.call(sequenceView::zoomFactor) >= 1);
+            window.press(KeyCode.SHIFT, KeyCode.F11);
+            window.click(".explore #zoom-to-fit");
+            assertTrue(Fx.call(sequenceView::zoomFactor) < 1);
+            ExploreWindowTest.openScenario(window, "paxos/duelling-proposers");
+            assertEquals(1, Fx.call(sequenceView::zoomFactor));
+        }
+    }
+
+    /// Gives the diagram most of the window, so that it shows the partition and its consequences.
+    private static void captureReadmePicture(OpenWindow window) {
+        var centreSplit = Fx.call(() -> enclosingSplit(window.node(".hosts")));
+        double hostsFraction = Fx.call(() -> centreSplit.getDividerPositions()[0]);
+        Fx.run(() -> {
+            centreSplit.setDividerPositions(0.24);
+            enclosingSplit(window.node(".explore .sequence")).setDividerPositions(0.75);
+        });
+        window.screenshot("view-change", 1440, 1340);
+        Fx.run(() -> centreSplit.setDividerPositions(hostsFraction));
+    }
+
+    private static SplitPane enclosingSplit(Node node) {
+        return (SplitPane)
+                Stream.iterate(node, Node::getParent)
+                        .filter(SplitPane.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
     }
 
     private static ExplorationTree tree(OpenWindow window) {

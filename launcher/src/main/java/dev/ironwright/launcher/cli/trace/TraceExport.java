@@ -136,7 +136,7 @@ record TraceExport(
                         Splitter.on(',')
                                 .trimResults()
                                 .omitEmptyStrings()
-                                .split(String.join(",", options.allValues(HIDE_OPTION)))));
+                                .split(options.stringValue(HIDE_OPTION).orElse(""))));
     }
 
     /// Exports a stored trace.

@@ -45,7 +45,9 @@ public final class StateView extends VBox {
 
     /// Shared by all fields, because each tooltip is a separate window.
     private final Tooltip watchTooltip =
-            Buttons.createTooltip("Click to watch or stop watching this field");
+            Buttons.createTooltip(
+                    "Click to watch or stop watching this field. Ctrl+click goes to its last"
+                            + " change.");
 
     private final ScrollPane scrollPane = new ScrollPane(cardsBox);
 
@@ -266,12 +268,18 @@ public final class StateView extends VBox {
         return textFlow;
     }
 
-    /// Makes a click on the line add the field to the watch list, or remove it.
+    /// Makes a click on the line add the field to the watch list, or remove it. Ctrl+click goes
+    /// to the step that last changed the field.
     private void makeWatchable(TextFlow fieldRow, WatchList watchList, String fieldExpression) {
         fieldRow.getStyleClass()
                 .add(watchList.isWatched(fieldExpression) ? "field-pinned" : "field-free");
         fieldRow.setOnMouseClicked(event -> {
-            if (event.isStillSincePress()) { // A drag selects text instead.
+            if (event.isShortcutDown()) {
+                watchList.findLastChange(
+                        fieldExpression,
+                        traceSelection.selectedStateIndexProperty().get(),
+                        traceSelection::selectState);
+            } else if (event.isStillSincePress()) { // A drag selects text instead.
                 watchList.toggleWatch(fieldExpression);
             }
         });

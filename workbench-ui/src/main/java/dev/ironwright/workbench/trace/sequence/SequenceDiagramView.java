@@ -106,6 +106,10 @@ public final class SequenceDiagramView extends Region {
         setViewport(viewport.zoomedToFit());
     }
 
+    public double zoomFactor() {
+        return viewport.zoomFactor();
+    }
+
     /// Returns to the normal size.
     public void resetZoom() {
         isZoomedToFit = false;
@@ -114,6 +118,8 @@ public final class SequenceDiagramView extends Region {
 
     /// Creates the buttons that hide hosts and change the zoom.
     public HBox createToolButtons() {
+        var fitButton = Buttons.iconButton(Feather.MAXIMIZE, "Zoom to fit", this::zoomToFit);
+        fitButton.setId("zoom-to-fit");
         var buttons =
                 new HBox(
                         new HostVisibilityMenu(
@@ -123,7 +129,7 @@ public final class SequenceDiagramView extends Region {
                         Buttons.iconButton(
                                 Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", this::zoomOut),
                         Buttons.iconButton(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", this::zoomIn),
-                        Buttons.iconButton(Feather.MAXIMIZE, "Zoom to fit", this::zoomToFit));
+                        fitButton);
         buttons.setAlignment(Pos.CENTER_LEFT);
         buttons.getStyleClass().add("head-icons");
         return buttons;
