@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Evaluates the `condition` conditions of a setup on initial states.
+/// Evaluates the `where` conditions of a setup on initial states.
 record InitialStateConditions(Setup setup) {
 
     boolean allowsInitialState(List<?> initialStates) {
@@ -24,7 +24,7 @@ record InitialStateConditions(Setup setup) {
                 .flatMap(Condition::location);
     }
 
-    /// A `condition` condition and its source location.
+    /// A `where` condition and its source location.
     private record Condition(Optional<StackTraceElement> location, Predicate<List<?>> predicate) {}
 
     private Stream<Condition> conditions() {

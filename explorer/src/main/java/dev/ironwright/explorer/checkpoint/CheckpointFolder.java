@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /// Reads and writes a checkpoint folder, which contains the state log (`states`), the journal
-/// that rebuilds the transition tables (`readJournal`) and a `manifest`.
+/// that rebuilds the transition tables (`journal`) and a `manifest`.
 ///
 /// The manifest is replaced atomically after the other files are synced, so a crash always
 /// leaves the last complete checkpoint.

@@ -81,8 +81,8 @@ public final class StateChange {
         }
     }
 
-    /// Returns the accessors of a record's components, or none if it has a custom `equalsMethod`.
-    /// The implicit `equalsMethod` is recognized by being final.
+    /// Returns the accessors of a record's components, or none if it has a custom `equals`.
+    /// The implicit `equals` is recognized by being final.
     private static MethodHandle[] componentAccessors(Class<?> type) {
         try {
             var equalsMethod = type.getMethod("equals", Object.class);

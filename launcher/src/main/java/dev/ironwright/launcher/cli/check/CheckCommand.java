@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The `checkAndReport` command, which checks a model's claims in every reachable state.
+/// The `check` command, which checks a model's claims in every reachable state.
 public final class CheckCommand implements Command {
 
     static final String SUMMARY =

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// The `reduceAndPrint` command, which applies Lipton reduction to reorder a log of send and
+/// The `reduce` command, which applies Lipton reduction to reorder a log of send and
 /// receive events into atomic host steps.
 public final class ReduceCommand implements Command {
 
