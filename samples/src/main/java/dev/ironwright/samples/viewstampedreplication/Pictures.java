@@ -23,8 +23,9 @@ interface Pictures {
                                 : box(name));
             }
             return column(
-                    row(role(), text("view " + state.view()), text(state.commit() + " committed")),
+                    row(role(), text("view " + state.view())),
                     state.log().isEmpty() ? text("log empty") : row(log),
+                    text(state.commit() + " committed"),
                     state.isNormal()
                             ? nothing()
                             : text("last normal in view " + state.lastNormal()));

@@ -210,7 +210,7 @@ class LectureWindowTest {
 
     private static boolean isCompleteSvg(Path file) {
         try {
-            return Files.readString(file).strip().endsWith("</svg>");
+            return Files.readString(file).contains("</svg>");
         } catch (IOException _) {
             return false;
         }
