@@ -135,9 +135,9 @@ public record Growth(
                                 currentEstimate.census().distinct()));
     }
 
-    /// Predicts the state count for a larger bound from the counts for three smaller ones, by
-    /// fitting a parabola to their logarithms. Returns empty if there are fewer than three
-    /// counts, or if the prediction is less than the number of states already visited.
+    /// Predicts the number of states after a model parameter is raised by `boundIncrease`.
+    /// Fits a parabola to the logarithms of the last three state counts. Returns empty if
+    /// there are fewer than three counts, or if the prediction is below `visitedStateCount`.
     private static OptionalDouble extrapolateStateCount(
             List<Double> latestStateCounts, long boundIncrease, long visitedStateCount) {
         if (latestStateCounts.size() < 3) {

@@ -145,8 +145,9 @@ final class SymmetryStrategy {
                 : report.withSymmetry(new SymmetryUse(false, "The declared symmetry is wrong."));
     }
 
-    /// Runs a search. Optimizations run model code where a plain search does not, so if a call
-    /// hangs there, the search is repeated without them, and with new tables.
+    /// Runs a search and returns its report. Saturation and partial-order reduction can call
+    /// model code with inputs that an ordinary search never produces. If the model hangs
+    /// during such a search, the search may therefore be repeated without that optimization.
     private Report runSearch(Plan searchPlan) {
         var report = searchOnce(withRemainingTime(searchPlan));
         if (!hangs(report)) {
@@ -177,8 +178,10 @@ final class SymmetryStrategy {
                                         + " during partial-order reduction."));
     }
 
-    /// Briefly repeats a symbolic search without saturation, which runs model code beyond
-    /// violations. Returns empty if that neither ends nor finds anything before the hang.
+    /// Repeats a symbolic search breadth-first, with a short time limit, after the model hung
+    /// during saturation. Unlike saturation, this search does not run the model in states
+    /// beyond a violation. Returns the new report, or empty if the search hangs too or stops
+    /// at a limit.
     private Optional<Report> searchByLevels(Plan searchPlan) {
         var levelPlan = withRemainingTime(searchPlan).withMaxDepth(Integer.MAX_VALUE - 1);
         var maxTime =

@@ -69,8 +69,9 @@ class CoverageTest {
                 seeds, seed -> compareIfFullyExplored(RandomProtocols.instance(seed, network)));
     }
 
-    /// Compares the reported coverage with a direct count. Returns false without comparing if
-    /// the search ends before it has expanded every state.
+    /// Asserts that the coverage reported by the model checker equals an independently
+    /// computed count, and returns true. Returns false without comparing if the search did not
+    /// explore every state.
     private static boolean compareIfFullyExplored(Instance instance) {
         var plan = Plan.DEFAULT.withDeadlock(false).withMaxDepth(60).withMaxStates(3000);
         var report = Agreement.check(instance, plan.withWorkers(1));
@@ -132,8 +133,9 @@ class CoverageTest {
         return new Counts(counts.enabled, counts.skipped, seen.size());
     }
 
-    /// Returns whether the code of a disabled action was run. A receive action runs only if
-    /// there is a packet, and a two-host action only if there is a second host.
+    /// Returns true if the action was found to be disabled by running its code. The code is
+    /// not run for a receive action without a packet, or for a two-host action without a
+    /// second host.
     private static boolean wasEvaluated(Disabled it) {
         return switch (it.action()) {
             case Receive<?, ?> _ -> it.packet().isPresent();

@@ -294,9 +294,10 @@ class HistoriesTest {
                     .reduce(Match.FOUND, (one, two) -> one.compareTo(two) > 0 ? one : two);
         }
 
-        /// Checks one operation against a candidate sequential order. The operation must
-        /// appear with its recorded result, and before every operation that was invoked after
-        /// it returned.
+        /// Checks whether an operation is correctly placed in a partial linearization,
+        /// `sequence`. It must appear with its recorded result, before every operation that
+        /// was invoked after it returned. Returns `FOUND` if it does, `LATER` if it can still
+        /// be appended, and `NOWHERE` otherwise.
         private static Match match(
                 int operationIndex,
                 List<Interval> operations,

@@ -53,8 +53,10 @@ class RestartedSearchTest {
         }
     }
 
-    /// Runs a search that restarts with a state-space reduction after 200 states. Cancels the
-    /// search at start number `startNumber`, where 1 is the original start.
+    /// Runs a search that restarts with a state-space reduction after 200 states, and cancels
+    /// it as one of its runs begins. Returns the report.
+    ///
+    /// @param startNumber the run to cancel: 1 for the original run, 2 for the first restart
     private static Report cancelledAtStart(int startNumber, boolean alike) {
         var control = new Control();
         var starts = new int[1];

@@ -145,7 +145,8 @@ class InductTest {
         assertEquals(19, induct(proof("--max-time", "1ms", "--expect", "inductive")).exit());
     }
 
-    /// Runs `induct` on the language guide's voting example, with one piece of text replaced.
+    /// Runs the `induct` command with the given invariants on the voting example in
+    /// `docs/language.md`, after replacing `line` with `replacement` in its source.
     private Run ballot(String line, String replacement, String... invariants) throws IOException {
         var guide = Files.readString(Path.of("../docs/language.md"));
         int end = guide.indexOf("```", guide.indexOf("public class Ballot "));

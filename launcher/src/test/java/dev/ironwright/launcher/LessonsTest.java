@@ -124,8 +124,9 @@ class LessonsTest {
         assertEquals(0, run.exit(), run.out());
     }
 
-    /// Returns the code block of the lesson page that starts with the scenario's file name as
-    /// a comment. Returns the entire page if there is no such block.
+    /// Returns the part of a lesson page that has the answers for a scenario. This is the code
+    /// block whose first line is `#` followed by the scenario's file name, or the entire page
+    /// if there is no such block.
     private static String answers(String page, Path scenario) {
         int start = page.indexOf("```\n# " + scenario.getFileName() + "\n");
         return start < 0 ? page : page.substring(start, page.indexOf("```", start + 3));

@@ -66,8 +66,8 @@ class PitfallsTest {
         return text;
     }
 
-    /// Checks a model after reloading it the way a Spark executor does, and returns the result
-    /// banner that the GUI would show.
+    /// Checks a model after reloading it as a Spark executor would, and returns the result
+    /// summary that the GUI would show.
     private static Banner summary(String model) {
         var loaded = Loader.load(model);
         var local = loaded.model().within(Map.of(), Optional.empty());

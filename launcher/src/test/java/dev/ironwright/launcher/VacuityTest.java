@@ -112,9 +112,10 @@ class VacuityTest {
         return check(line, replacement, "");
     }
 
-    /// Checks the lamp model with one line replaced.
+    /// Runs `check` on this test's sample model, after replacing `line` with `replacement` in
+    /// its source.
     ///
-    /// @param extraRecord the source of an additional record
+    /// @param extraRecord the source of a record declaration to add to the model
     private Run check(String line, String replacement, String extraRecord) throws IOException {
         assertTrue(LAMPS.contains(line), line);
         var file = folder.resolve("Lamps.java");

@@ -70,8 +70,9 @@ class OraclesTest {
         return report;
     }
 
-    /// Asserts that the reference explorer finds the same counts, violated property and
-    /// goals, and allows every step of every trace.
+    /// Asserts that the reference model checker finds the same state counts, violated property
+    /// and reached goals as the report. Also asserts that every step of the report's traces is
+    /// a valid transition of the model.
     private static void assertReferenceAgrees(Report report) {
         var steps = new Steps(report.instance());
         assertEquals(

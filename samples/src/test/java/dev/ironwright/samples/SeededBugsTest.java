@@ -136,8 +136,9 @@ abstract class SeededBugsTest {
         return modelName.startsWith("iron-");
     }
 
-    /// Asserts that the variant has its expected verdict, also with partial-order reduction
-    /// and symmetry reduction where they apply.
+    /// Asserts that checking the named model, which has a seeded bug, gives the expected
+    /// verdict. Repeats the check with partial-order reduction and symmetry reduction where
+    /// they apply.
     ///
     /// @param maxStates the maximum number of states to search
     private static void assertFound(String modelName, long maxStates) {
@@ -163,11 +164,11 @@ abstract class SeededBugsTest {
         }
     }
 
-    /// Asserts that symmetry reduction gives the same verdict and counterexample length, and
-    /// that its traces are valid executions.
+    /// Asserts that a search with symmetry reduction gives the expected verdict, misses the
+    /// same goals as the default search, and reports only valid traces.
     ///
     /// @param defaultReport the report of the default search, which enables symmetry for large
-    ///     state spaces
+    /// state spaces
     private static void assertFoundBySymmetry(
             Instance instance, String expected, Report defaultReport) {
         if (defaultReport.symmetry().reduced()) {

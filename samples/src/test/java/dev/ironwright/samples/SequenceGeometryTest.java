@@ -88,8 +88,9 @@ class SequenceGeometryTest {
         assertEquals(sequence.rows().size(), exported.layout().rowLayouts().size());
     }
 
-    /// Returns a random sequence diagram that also has specification steps. Its packets may be
-    /// lost, delayed, sent at an unknown time or addressed to their sender.
+    /// Returns a random sequence diagram, with an extra lane for the steps of an abstract
+    /// specification. Its packets may be lost, delayed, sent at an unknown time or addressed
+    /// to their sender.
     private static SequenceDiagram random(SplittableRandom random) {
         int hosts = random.nextInt(1, 7);
         int length = 40;

@@ -206,7 +206,9 @@ public final class CourseActions {
                 });
     }
 
-    /// Shows the Model page with the lab's model, and then runs the callback.
+    /// Opens the lab assignment's model in the editor, unless it is already open or its file
+    /// is missing, and then runs the callback. If there are unsaved edits, the user must
+    /// confirm first.
     private void withLabModel(Lab openLab, Runnable callback) {
         var modelPath = modelPathOf(openLab);
         if (LastSession.isSameModel(modelPath.toString(), source.modelNameOrPathProperty().get())

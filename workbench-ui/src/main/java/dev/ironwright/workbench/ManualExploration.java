@@ -49,8 +49,9 @@ public final class ManualExploration {
         workbench.explore().positionChangeCountProperty().subscribe(_ -> openExploredModel());
     }
 
-    /// Opens the model of a newly shown exploration, such as a scenario, so that Run checks the
-    /// model that the user sees.
+    /// Opens in the editor the model that the user has started to explore step by step, for
+    /// example by opening a scenario. The Run command then checks the model that the user
+    /// sees.
     private void openExploredModel() {
         var exploredModel = workbench.explore().configuredModel();
         if (exploredModel.equals(lastExploredModel)) {

@@ -75,7 +75,8 @@ final class PageBanner {
         };
     }
 
-    /// Returns true if the trace was not produced by the most recent search.
+    /// Returns true if the trace belongs to a different model or configuration than the most
+    /// recent search.
     private boolean isFromOtherRun(DisplayedTrace displayedTrace) {
         return searchRun
                 .stateProperty()

@@ -176,7 +176,8 @@ final class PlatformChoosers implements FileChoosers {
         return new FileChooser.ExtensionFilter(title + " (*." + extension + ")", "*." + extension);
     }
 
-    /// Returns the patterns for extensions in both cases, which GTK's dialog distinguishes.
+    /// Returns file name patterns for the extensions, in lower and upper case, because GTK's
+    /// file dialog is case-sensitive.
     private static List<String> patterns(String... extensions) {
         return Stream.of(extensions)
                 .flatMap(extension -> Stream.of(extension, extension.toUpperCase(Locale.ROOT)))

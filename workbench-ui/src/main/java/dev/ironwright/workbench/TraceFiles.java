@@ -72,8 +72,9 @@ public final class TraceFiles {
                 workbench.explore().positionChangeCountProperty());
     }
 
-    /// Returns the trace that the user is looking at: the manually explored path if the
-    /// Explore page is open, otherwise the trace of the Trace page.
+    /// Returns the trace that the user is looking at. On the Explore page, this is the
+    /// sequence of steps that the user has taken. On any other page, it is the trace loaded in
+    /// the trace viewer.
     private Optional<DisplayedTrace> currentTrace() {
         return workbench.pageProperty().get() == Page.EXPLORE
                 ? exploredTrace(workbench.explore())

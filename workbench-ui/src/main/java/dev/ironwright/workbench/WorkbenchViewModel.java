@@ -328,7 +328,8 @@ public final class WorkbenchViewModel {
         return manualExploration;
     }
 
-    /// Instantiates the model with the form's bounds and passes it to `callback`.
+    /// Instantiates the model with the bounds that the user has entered, and passes the result
+    /// to `callback`. Shows an error instead if that fails.
     private void instantiateModel(Loaded model, Consumer<ConfiguredModel> callback) {
         try {
             callback.accept(

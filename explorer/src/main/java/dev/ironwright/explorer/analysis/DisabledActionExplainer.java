@@ -89,8 +89,8 @@ public final class DisabledActionExplainer {
                 : Optional.empty();
     }
 
-    /// Adds all actions of a crashed host as disabled. An action that reads the clock is
-    /// listed once, not once per tick.
+    /// Adds all actions of a crashed host to `disabledActions`. An action that takes the clock
+    /// value as a parameter is added only once, not once for each clock value.
     private void addCrashedHostActions(int hostIndex, List<Disabled> disabledActions) {
         var instance = transitionTables.instance();
         var listedActionTypes = new HashSet<ActionType>();

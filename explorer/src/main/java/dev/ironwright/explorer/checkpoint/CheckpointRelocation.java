@@ -65,9 +65,10 @@ record CheckpointRelocation(Path originalFolder, Path currentFolder) {
                 manifest.counts());
     }
 
-    /// Looks for a moved file near the checkpoint folder. Tries ever shorter suffixes of the
-    /// file's old path, relative to the folder's parent and grandparent. This is needed for
-    /// checkpoints of version 0.1.0, which did not record their own location.
+    /// Searches near the checkpoint folder for a file that is no longer at `missingPath`.
+    /// Resolves ever shorter suffixes of that path against the folder's parent and
+    /// grandparent, and returns the first that exists. Checkpoints of version 0.1.0 need this
+    /// search, because they did not record their own location.
     private static Optional<Path> findMovedFile(Path folder, Path missingPath) {
         int pathElementCount = missingPath.getNameCount();
         for (int firstNameIndex = 0; firstNameIndex < pathElementCount; firstNameIndex++) {

@@ -133,8 +133,9 @@ final class CodeDigest {
         }
     }
 
-    /// Returns true if the loader redirects `==` or hash codes in a class. Earlier versions did not,
-    /// so their results must be rechecked.
+    /// Returns true if the class loader rewrites the class so that its uses of `==` or hash
+    /// codes no longer depend on object identity. Earlier releases did not rewrite classes, so
+    /// results that they saved for such a class must be checked again.
     private static boolean hasValueSemantics(
             byte[] classFile, ClassLoader loader, String className) {
         if (!IdentityUses.areIn(ClassFile.of().parse(classFile), loader)) {

@@ -211,9 +211,9 @@ public final class SlotInterningPolicy {
         return choiceChanged ? Optional.of(uninternedSlots.toArray()) : Optional.empty();
     }
 
-    /// Returns true if every step that reads this state-vector entry can be evaluated by
-    /// calling the model directly, bypassing the transition cache. Crash steps cannot, so the
-    /// result is false for the state of a host that can crash.
+    /// Returns true if all steps that read the given entry of the state vector can be computed
+    /// without the transition cache. Crash steps always need that cache, so the result is
+    /// false for the state of a host that can crash.
     private boolean canEvaluateUncached(SlotStatistics slot) {
         return transitionTables.rowSources().stream()
                 .allMatch(

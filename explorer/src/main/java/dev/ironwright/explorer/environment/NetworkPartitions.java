@@ -34,9 +34,9 @@ record NetworkPartitions(List<HostId> hosts, Set<Faults.Partition> partitionKind
                         });
     }
 
-    /// Returns every split of the hosts into two groups whose intersection is exactly
-    /// `overlappingHosts`. To fix an order, each split starts with the group that contains the
-    /// first host outside `overlappingHosts`.
+    /// Returns every way to divide the hosts into two groups such that exactly
+    /// `overlappingHosts` belong to both groups. The first group of each pair is the one that
+    /// contains the first non-overlapping host.
     private Stream<Set<Set<HostId>>> splitsWithOverlap(Set<HostId> overlappingHosts) {
         var nonOverlapHosts =
                 hosts.stream().filter(host -> !overlappingHosts.contains(host)).toList();

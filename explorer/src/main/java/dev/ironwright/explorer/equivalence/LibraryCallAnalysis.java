@@ -51,7 +51,9 @@ final class LibraryCallAnalysis {
         }
     }
 
-    /// Returns true if a rule examines operands that a method reference does not show.
+    /// Returns true if a library call can be analyzed only when its operands are known, which
+    /// they are not for a method reference. This applies to calls that modify their receiver,
+    /// collect a stream or take a function.
     private boolean needsCallSite(Call call, Effect effect) {
         return effect.modifiesReceiver()
                 || effect == Effect.COLLECTS
@@ -102,7 +104,9 @@ final class LibraryCallAnalysis {
         }
     }
 
-    /// Passes on the difference that remains when a container is filled in another order.
+    /// Determines how a library call's output depends on the iteration order of its input. If
+    /// the output can differ, passes that difference to `result`. If the call is not known to
+    /// be safe, records that the model can observe the order.
     private void applyEffect(
             @Nullable Effect effect, Difference difference, Consumer<Difference> result) {
         switch (effect) {
@@ -130,7 +134,9 @@ final class LibraryCallAnalysis {
                 : Elements.UNKNOWN;
     }
 
-    /// Tracks differing elements into the functions that a call receives, and into its result.
+    /// Continues the data-flow analysis through a library call on a container whose elements
+    /// may differ in their iteration order. Follows those elements into the call's function
+    /// arguments and into its return value.
     private void trackElements(Call call, Effect effect, Difference difference) {
         var nested = difference.as(Kind.NESTED_ORDER);
         if (!visitedUses.add(new NestedUse(call, nested))) {
@@ -205,7 +211,8 @@ final class LibraryCallAnalysis {
         }
     }
 
-    /// Returns the origins of a call's receiver, looking through a chain of builder calls.
+    /// Returns the instructions that may have produced the receiver of a call. For a chain
+    /// such as `builder.add(x).add(y)`, these are the instructions that produced `builder`.
     private Set<Site> createdReceivers(Call call) {
         var objects = new HashSet<Site>();
         addOriginalReceivers(call.site(), objects, new HashSet<>());
@@ -233,8 +240,9 @@ final class LibraryCallAnalysis {
                 && !resultType.equals(ConstantDescs.CD_Object);
     }
 
-    /// Returns the effect of the listed constructor or factory that has created a container or
-    /// collector, or null if the object may be shared with code that is not tracked.
+    /// Returns the known behaviour of the library constructor or factory method that created a
+    /// container or collector. Returns null if the object has any other origin, because code
+    /// outside the analysis may then share it.
     private @Nullable Effect factoryEffect(Site object) {
         if (object.is(Opcode.NEW)) {
             return object.uses().stream()

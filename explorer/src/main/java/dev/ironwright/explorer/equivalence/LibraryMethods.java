@@ -198,7 +198,9 @@ final class LibraryMethods {
                 of(Effect.MAPS, Multimap.class, "get(Object) values()"));
     }
 
-    /// The calls that replace listed ones in the class files of the built-in protocols.
+    /// Returns the analysis rules for substitute methods, such as `StableSet.copyOf`. The
+    /// class files of the built-in protocols call these methods in place of the standard
+    /// library methods.
     private static List<List<Entry>> replacements() {
         return List.of(
                 of(Effect.HASHES, StableSet.class, "copyOf(Collection) newHashSet(Iterable)"),

@@ -213,7 +213,9 @@ final class MethodBody {
         return positions;
     }
 
-    /// Returns the words that a stack instruction pushes, as indexes of those that it pops.
+    /// Returns the values that a `dup` or `swap` instruction pushes onto the operand stack,
+    /// each as an index into the values that it pops. For example, `SWAP` gives `[1, 0]`.
+    /// Other opcodes give an empty list.
     private static List<Integer> pushedWords(Opcode opcode) {
         return switch (opcode) {
             case DUP -> List.of(0, 0);

@@ -27,8 +27,9 @@ final class NaturalComparators {
         return IS_NATURAL.get(comparator.getClass());
     }
 
-    /// A function's class reveals only where it was created, so every comparator that is created
-    /// in that class must be natural.
+    /// Returns true if `type` is the class of a method reference that is known to compare in
+    /// natural order. Such a class reveals only which class created it. All comparator lambdas
+    /// and method references in the creating class must therefore use natural order.
     private static boolean isNaturalMethodReference(Class<?> type) {
         int end = type.getName().lastIndexOf("$$Lambda");
         if (!type.isHidden() || end < 0 || type.getClassLoader() == null) {

@@ -54,7 +54,9 @@ final class SideEffectAnalysis {
                 || code.functions(type).stream().anyMatch(this::mayOccurInFunction);
     }
 
-    /// The loader rejects mutable static fields, so only captured objects can outlive a call.
+    /// Returns true if a lambda or method reference may have side effects. It can have them
+    /// only if it captures a mutable object, because models may not have mutable static
+    /// fields.
     private boolean mayOccurInFunction(Call function) {
         return !function.captureType().parameterList().stream()
                         .map(code::load)
@@ -62,7 +64,8 @@ final class SideEffectAnalysis {
                 && mayOccurInCall(function);
     }
 
-    /// Returns true for types that are immutable, or that the checker requires to be.
+    /// Returns true if the type is immutable, or if the model checker requires it to be
+    /// immutable, as it does for states and messages.
     private boolean isImmutable(Class<?> type) {
         return Elements.isScalar(type)
                 || ImmutableTypes.isImmutableContainer(type)
@@ -131,7 +134,8 @@ final class SideEffectAnalysis {
         return site.is(Opcode.PUTSTATIC);
     }
 
-    /// Returns true if the method has created the object itself.
+    /// Returns true if `value` is an object that the analyzed method created itself, rather
+    /// than one that it obtained from elsewhere.
     private boolean isLocal(Site value, Set<Site> visitedCalls) {
         var call = Call.at(value);
         if (call == null) {

@@ -175,7 +175,8 @@ public final class StateEquivalence extends Equivalence<Object> {
                         || !observesOrder(container, elements, field, isNested));
     }
 
-    /// Returns true if a container has the comparator of the first one seen in its field.
+    /// Returns true if a sorted container has the same comparator as the first sorted
+    /// container that was seen in `field`.
     private boolean hasFirstComparatorOf(Field field, Object container) {
         var first = firstSortedContainers.get(field);
         if (first == null) {
@@ -184,10 +185,12 @@ public final class StateEquivalence extends Equivalence<Object> {
         return haveSameComparator(first, container);
     }
 
-    /// Returns true if the model's code cannot distinguish two equal values.
+    /// Returns true if the model's code cannot distinguish the values `a` and `b`, which are
+    /// equal according to `equals`.
     ///
-    /// @param field the nearest field that holds the values, or null if there is none
-    /// @param isNested true if they are elements of containers in that field
+    /// @param field the innermost field that contains the values, or null if there is none
+    ///
+    /// @param isNested true if the values are elements of a container in that field
     private boolean indistinguishable(
             @Nullable Object a, @Nullable Object b, @Nullable Field field, boolean isNested) {
         if (a == b || a == null || b == null) {
@@ -235,7 +238,8 @@ public final class StateEquivalence extends Equivalence<Object> {
                         || Iterables.elementsEqual(x.columnKeySet(), y.columnKeySet()));
     }
 
-    /// Pairs each element with an equal one. Duplicates, as in a multimap, are paired in order.
+    /// Returns true if the model's code cannot distinguish any element of `first` from the
+    /// equal element of `second`. Duplicate elements are paired in iteration order.
     private boolean haveIndistinguishableElements(
             Collection<?> first, Collection<?> second, @Nullable Field field) {
         var counterparts = LinkedListMultimap.<Object, Object>create(second.size());
@@ -273,7 +277,8 @@ public final class StateEquivalence extends Equivalence<Object> {
                 : haveEquivalentFields(a, b);
     }
 
-    /// Compares the classes of two equal containers, and their lookups of null.
+    /// Returns true if the model's code cannot distinguish two equal containers by their
+    /// classes, or by whether they allow a lookup of null.
     private boolean behaveAlike(Object a, Object b) {
         if (a.getClass() != b.getClass() && distinguishesClasses(a, b)) {
             return false;
@@ -300,7 +305,8 @@ public final class StateEquivalence extends Equivalence<Object> {
                 || objectInspections.get().distinguishes(a.getClass(), b.getClass());
     }
 
-    /// Returns true if a lookup may find an element that is tied with the key but not equal.
+    /// Returns true if the container is sorted and its comparator may return 0 for unequal
+    /// elements. A lookup can then find an element that does not equal the key.
     private static boolean mayFindTies(Object container, Collection<?> elements) {
         return Containers.isSorted(container.getClass())
                 && Containers.classifyKeys(container, elements) != Elements.TOTALLY_ORDERED;

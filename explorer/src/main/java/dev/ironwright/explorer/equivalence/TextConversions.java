@@ -151,7 +151,9 @@ final class TextConversions {
         return site.origins(position).stream().anyMatch(it -> mayBeHolder(it, visitedValues));
     }
 
-    /// Follows a value back to its sources while its type is too general to decide.
+    /// Returns true if `value` may contain an object whose string form can differ between
+    /// equal states. If the declared type does not rule this out, examines the instructions
+    /// that produced the value.
     private boolean mayBeHolder(Site value, Set<Site> visitedValues) {
         if (!visitedValues.add(value) || !mayHold(declaredType(value))) {
             return false;
@@ -187,16 +189,17 @@ final class TextConversions {
                                                 caller.site(), position, visitedValues));
     }
 
-    /// Returns true if the result consists of the operands, their elements, and the results of
-    /// functions among them. The excluded methods fill a mutable object.
+    /// Returns true if a container or stream method builds its result only from its operands,
+    /// their elements, and the results of its function arguments. Methods that fill a mutable
+    /// object, such as `collect`, do not qualify.
     private boolean onlyRearrangesOperands(Call call) {
         return CONTAINER_INTERFACES.contains(code.load(call.owner()))
                 && !Set.of("collect", "builder", "toArray", "mapMulti", "gather")
                         .contains(call.name());
     }
 
-    /// Returns the generic type of a value that a record's field or accessor produces, and
-    /// otherwise the erased type.
+    /// Returns the static type of a value. The type includes type arguments if the value was
+    /// read from a record component, and is erased otherwise.
     private Type declaredType(Site value) {
         var erasure = code.typeOf(value);
         var call = Call.at(value);

@@ -159,7 +159,11 @@ public final class FastValueHasher {
         return of(value, holdingField, false);
     }
 
-    /// @param isNested true for an element of a container in the field
+    /// Returns the hash of a value.
+    ///
+    /// @param field the innermost field that contains the value, or null if there is none
+    ///
+    /// @param isNested true if the value is an element of a container in that field
     private long of(@Nullable Object value, @Nullable Field field, boolean isNested) {
         if (value instanceof Integer number) {
             return RecordHasher.ofInt(number);

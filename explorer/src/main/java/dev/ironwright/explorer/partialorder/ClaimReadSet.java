@@ -55,9 +55,9 @@ final class ClaimReadSet {
         }
     }
 
-    /// Records which parts of the state a refinement's abstraction function reads. Packets are
-    /// recorded as read all at once rather than one by one, because the abstract state depends
-    /// on the whole set.
+    /// Records which hosts, message types and ghost variables a refinement's abstraction
+    /// function reads. Each message type is recorded as being read as a whole set of packets,
+    /// because the abstract state depends on all of them together.
     private void addAbstractionReads(ClaimType refinement) {
         var abstractionReads = new ClaimReadSet(instance, List.of(refinement));
         readHostIndexes.or(abstractionReads.readHostIndexes);

@@ -106,9 +106,9 @@ final class ConflictAnalysis {
             }
         }
 
-        /// Returns true if the step `otherStepIndex` cannot occur before the analyzed step. This
-        /// is so if both receive from the same FIFO channel, since the analyzed step's packet
-        /// is first in the queue.
+        /// Returns true if the given step and the step under analysis both receive from the
+        /// same FIFO channel. The given step then cannot occur first, because the step under
+        /// analysis receives the packet at the head of the queue.
         private boolean isQueuedBehindStep(int otherStepIndex) {
             int packetId = localGraph.deliveredPacketId(hostIndex, stepIndex);
             int otherPacketId = localGraph.deliveredPacketId(hostIndex, otherStepIndex);

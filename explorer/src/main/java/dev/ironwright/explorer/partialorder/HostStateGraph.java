@@ -73,8 +73,9 @@ final class HostStateGraph {
                                 .forEach(m -> visitor.accept(m.nextStateId())));
     }
 
-    /// Computes the steps and packets that are reachable from a strongly connected component.
-    /// Its successor components have smaller numbers, so their results are already available.
+    /// Returns the steps that a host can take, and the packets that it can send, in or after
+    /// one strongly connected component of its state graph. Reuses the results of the
+    /// successor components, which have smaller indices and were computed earlier.
     private ReachableSets reachableFrom(
             int sccIndex, int[] memberStateIds, List<BitSet> enabledStepsByState) {
         var reachableSets =

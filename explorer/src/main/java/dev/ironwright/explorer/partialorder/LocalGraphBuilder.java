@@ -226,10 +226,11 @@ final class LocalGraphBuilder {
                 hostData.hostStates, hostSteps, outcomesByState, enabledByState, equivalence);
     }
 
-    /// Evaluates one local action or packet delivery in a host state. Returns `FAILING` if an
-    /// action throws, or produces a state or packet that is not yet known.
+    /// Returns the outcomes of one local action or packet delivery in a host state. Returns
+    /// `FAILING` if an action throws, or produces a state or packet that is not yet known.
     ///
-    /// @param actionEnabledFlag its bit 0 is set if some action is enabled
+    /// @param actionEnabledFlag an output parameter whose bit 0 is set if any action is
+    /// enabled
     private LocalStepOutcomes evaluateStep(
             int hostIndex, Object state, HostStepGroup hostStep, BitSet actionEnabledFlag) {
         var transitions = new ArrayList<LocalStepOutcomes.LocalTransition>();

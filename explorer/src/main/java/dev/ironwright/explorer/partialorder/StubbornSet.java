@@ -100,8 +100,9 @@ final class StubbornSet {
         }
     }
 
-    /// Adds a necessary enabling set for a delivery whose packet is not deliverable: the steps
-    /// that make the packet available, or those that let the receiver accept it.
+    /// Adds to the stubborn set a necessary enabling set for a step whose packet cannot be
+    /// delivered yet. Chooses either the steps that make the packet available, or the steps
+    /// that make the receiver ready to accept it.
     private void addDeliveryEnablers(int hostIndex, int stepIndex) {
         int packetId = localGraph.deliveredPacketId(hostIndex, stepIndex);
         int senderIndex = localGraph.senderIndex(packetId);
@@ -207,10 +208,10 @@ final class StubbornSet {
         return hasInvisibleProgressStep;
     }
 
-    /// Returns true if the step has an irreversible outcome. An outcome is irreversible if the
-    /// host leaves a strongly connected component of its local state graph, consumes a packet
-    /// without sending one, or adds a new packet to a network that never removes packets. No
-    /// cycle consists of such outcomes alone.
+    /// Returns true if the step has an irreversible outcome, meaning that such outcomes alone
+    /// cannot form a cycle. There are three kinds: the host leaves a strongly connected
+    /// component of its state graph; it consumes a packet without sending one; or it adds a
+    /// new packet to a network that never removes packets.
     private boolean isIrreversible(int hostIndex, int stepIndex) {
         var hostGraph = localGraph.hostGraph(hostIndex);
         int hostStateId = currentState.stateIdOf(hostIndex);

@@ -76,8 +76,9 @@ public final class PacketBits {
         }
     }
 
-    /// Updates a packet set incrementally, by reloading only the channels that differ from the
-    /// previously loaded state. Returns false if a full reload is needed.
+    /// Updates `targetSet` to hold the packets in flight in `state`, reloading only the
+    /// channels that changed since the set was last loaded. Returns true on success, and false
+    /// if the caller must reload the whole set.
     private boolean tryUpdateIncrementally(int[] state, PacketSet targetSet) {
         var allChannels = channels.all();
         var loadedContentIds = targetSet.contentIdByChannel();

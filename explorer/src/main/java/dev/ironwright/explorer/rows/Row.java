@@ -167,9 +167,9 @@ public final class Row {
                 : Arrays.copyOf(transitionIndexes, changingCount);
     }
 
-    /// Returns true if a transition writes a host state, a channel, the shared variables or
-    /// the environment. Testing for a changed fingerprint would not be enough, because hashes
-    /// may collide.
+    /// Returns true if a transition writes any part of the state: a host's state, a channel,
+    /// the shared variables, or the state of the faults and clocks. Comparing fingerprints
+    /// instead could miss a change, because hashes may collide.
     private boolean writesStateVector(int transitionIndex) {
         int encodingOffset = start[transitionIndex];
         return code[encodingOffset + HOST] >= 0

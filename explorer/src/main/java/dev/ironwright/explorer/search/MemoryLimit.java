@@ -45,9 +45,9 @@ public final class MemoryLimit {
                 || heapBytes > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
-    /// Returns true if memory use exceeds the limit even after a garbage collection. Use just
-    /// below the limit after the collection also counts, to prevent repeated collections that
-    /// each free little.
+    /// Returns true if memory use exceeds the limit, and a garbage collection does not bring
+    /// it clearly below the limit. The margin prevents repeated collections that each free
+    /// little memory.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
     private synchronized boolean isOverLimitAfterGc(long offHeapBytes) {
         if (!isOverLimit(offHeapBytes, usedHeapBytes())) {

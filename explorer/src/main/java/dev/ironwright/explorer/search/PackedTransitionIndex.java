@@ -138,9 +138,10 @@ final class PackedTransitionIndex {
         return !needsChannelContentIds;
     }
 
-    /// Splits the transition lookups into groups that each share one cache. Consecutive
-    /// lookups are grouped while the state bits that they read fit in `maxKeyBits`. If packet
-    /// bit masks are used, all packet deliveries form a single group.
+    /// Divides the transition lookups into groups, each of which shares one cache. A group's
+    /// cache key consists of the state bits that its lookups read, so consecutive lookups are
+    /// grouped only while those bits fit in `maxKeyBits`. If packets are stored as bit masks,
+    /// all packet deliveries form one group.
     private LookupGroup[] groupLookups(TransitionRowLookup[] rowLookups) {
         var groups = new ArrayList<LookupGroup>();
         var currentGroupLookups = new ArrayList<TransitionRowLookup>();

@@ -123,8 +123,8 @@ public class SearchWorker {
         cachedSuccessorFinder.allowPacketBitsets();
     }
 
-    /// Returns the number of state-vector entries in use. If the network may be encoded either
-    /// as channel ids or as packet bits, returns the larger of the two lengths.
+    /// Returns the number of state-vector entries in use. The network has two encodings, one
+    /// entry per channel or one bit per packet. If both can occur, returns the larger number.
     private int slotsInUse() {
         return mayHavePacketBitsets
                 ? Math.max(transitionTables.slots(), packetBitsets.slots())
@@ -240,8 +240,8 @@ public class SearchWorker {
                 generatedStateCount.getPlain() + enabledTransitions.transitionCount());
     }
 
-    /// Returns true if the cached transitions used for the last expanded state were computed
-    /// from that state's values.
+    /// Audits the transition cache for the most recently expanded state. Returns true if the
+    /// cached transitions were computed from the same input values that this state contains.
     private boolean cachedInputsMatchState() {
         return CachedInputVerifier.inputsMatchState(
                 transitionTables, parentStates[parentCount - 1], enabledTransitions);
@@ -294,8 +294,9 @@ public class SearchWorker {
     /// Called before the successors of a state are generated.
     protected void beforeExpansion(int[] state) {}
 
-    /// Adds the fingerprint of each move's successor to the batch of candidate states. Skips
-    /// moves that are in the sleep set or leave the state unchanged.
+    /// Adds the successors that a group of transitions produces to the batch that will be
+    /// looked up in the visited set. Skips transitions that are in the sleep set or leave the
+    /// state unchanged.
     private void collectCandidates(
             int parentIndex,
             Moves transitionGroup,

@@ -108,8 +108,8 @@ final class StepClaimChecker {
         }
     }
 
-    /// Checks the step claims on the transition to the successor state [#successor]. Returns false
-    /// if the transition violates a claim or a claim throws.
+    /// Checks the claims about steps (action properties) on the transition that leads to
+    /// [#successor]. Returns true if all hold, and false if one is violated or throws.
     private boolean satisfiesStepClaims(int transitionIndex, boolean stutteringAllowed) {
         try {
             int claimIndex =

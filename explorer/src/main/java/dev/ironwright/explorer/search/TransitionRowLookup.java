@@ -148,10 +148,12 @@ final class TransitionRowLookup {
         }
     }
 
-    /// Handles a miss in this worker's cache by fetching the transitions from the shared
-    /// tables. The result is cached only if it has been used before, because the shared tables
-    /// may evict results that were used once. Results keyed by a packet bit mask are always
-    /// cached, because there are few of them.
+    /// Fetches a state's transitions from the tables shared by all workers, after a miss in
+    /// this worker's own cache, and adds them to `enabledTransitions`.
+    ///
+    /// The worker caches them only on their second use, because the shared tables may evict
+    /// entries that were used once. Entries keyed by a bit mask of packets are cached at once,
+    /// because there are few of them.
     @SuppressWarnings("ReferenceEquality")
     private void addOnCacheMiss(
             TransitionRowCache rowCache,

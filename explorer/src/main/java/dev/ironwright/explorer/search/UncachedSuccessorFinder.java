@@ -104,8 +104,8 @@ final class UncachedSuccessorFinder implements SuccessorFinder {
         }
     }
 
-    /// Evaluates the state's actions again through the transition tables. Unlike the fast
-    /// path, the tables throw a detailed error if an action's result is invalid.
+    /// Evaluates the actions of a state again, using the slower code that validates their
+    /// results. That code throws a detailed error if a result is invalid.
     private void reevaluateForErrors(int[] state) {
         var _ =
                 transitionTables.rowsOf(

@@ -191,9 +191,9 @@ public final class ChunkLog implements AutoCloseable {
         return fileOffsetByChunk[chunkNumber];
     }
 
-    /// Stores the predecessor links of a block of states. They stay in memory unless that
-    /// would use more than half of the memory budget, in which case they go to disk. The other
-    /// half is reserved for unexpanded states.
+    /// Stores the predecessor of each state in a block of states. Predecessors are kept in
+    /// memory until they fill half of the memory budget, and are then written to disk. The
+    /// other half is reserved for unexpanded states.
     private void storePredecessors(int chunkNumber, long[] encodedPredecessors) {
         if (tryKeepPredecessorsInMemory(chunkNumber, encodedPredecessors)) {
             return;

@@ -323,8 +323,8 @@ public final class FingerprintSet implements VisitedSet {
         return nextFreeSlot <= lastSlot(newSlotCount);
     }
 
-    /// Moves a segment to huge memory pages. The switch requires an empty segment, so the
-    /// entries are copied out and then written back.
+    /// Switches a segment of the hash table to huge memory pages. The segment must be empty
+    /// during the switch, so its entries are copied out and then written back.
     private void useHugePages(int segmentIndex, long slotCount) {
         var savedEntries = new long[(int) lastSlot(slotCount)];
         for (int slot = 0; slot < savedEntries.length; slot++) {

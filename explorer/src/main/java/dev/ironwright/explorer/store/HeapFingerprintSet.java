@@ -44,7 +44,8 @@ public final class HeapFingerprintSet implements VisitedSet {
                 : table[findSlot(table, fingerprint)] == fingerprint;
     }
 
-    /// Returns a fingerprint's slot or insertion point.
+    /// Returns the index of a fingerprint in the hash table or, if it is absent, the free
+    /// index at which to insert it.
     private static int findSlot(long[] table, long fingerprint) {
         int slot = homeSlot(table, fingerprint);
         while (table[slot] != EMPTY_SLOT && table[slot] != fingerprint) {

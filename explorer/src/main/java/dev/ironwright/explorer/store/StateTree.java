@@ -113,8 +113,9 @@ public final class StateTree {
                     (long) nodeIds[2] << Integer.SIZE | nodeIds[3] & 0xFFFFFFFFL);
         }
 
-        /// Returns true if a tree node is in the list of changed nodes. The list is filled
-        /// bottom-up, so the backward scan stops once it has passed this node's children.
+        /// Returns true if a tree node is in the list of changed nodes. The list is in
+        /// bottom-up order, so it is scanned from the end, and only as far as the level of the
+        /// node's children.
         private boolean isChanged(int nodeIndex) {
             for (int i = changeCount - 1; i >= 0 && changedNodes[i] <= 2 * nodeIndex + 1; i--) {
                 if (changedNodes[i] == nodeIndex) {

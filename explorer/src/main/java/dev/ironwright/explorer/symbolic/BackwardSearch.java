@@ -106,9 +106,9 @@ final class BackwardSearch {
         return stateVector;
     }
 
-    /// Finds the state in a decision diagram whose values were discovered earliest, measured
-    /// by the sum of their discovery depths. Returns the edge from `node` towards that state,
-    /// and stores the sum in `minDepthByNode`.
+    /// Returns the edge of a decision-diagram node that leads to the state with the lowest
+    /// cost, and stores that cost in `minDepthByNode`. A state's cost is the sum of the search
+    /// depths at which each of its values was first seen.
     private static long shallowestEdge(
             TransitionRelation relation, int node, int level, Map<Integer, Long> minDepthByNode) {
         long bestEdge = 0;
@@ -130,9 +130,10 @@ final class BackwardSearch {
         return bestEdge;
     }
 
-    /// Queues the possible predecessors of the state `successor`. These are the states in the
-    /// decision diagram `node` that differ from `successor` only at `changedLevels`, and there only
-    /// by a known transition.
+    /// Queues each state in the decision diagram `node` that may be a predecessor of
+    /// `successor`. At each diagram level in `changedLevels`, a known transition must lead
+    /// from the state's value to the successor's value. At all other levels, the two values
+    /// must be equal.
     private void enqueuePredecessors(
             PathNode successor, BitSet changedLevels, int node, int level, int[] state) {
         if (node == EMPTY_SET) {

@@ -138,9 +138,9 @@ final class LevelProjection {
                         .equals(transitionTables.value(slot, afterVector[slot]));
     }
 
-    /// Enumerates the ways to bind the claim's remaining packet parameters to packets in
-    /// flight. For each complete binding, adds to `viewIds` an id for the inputs that the claim
-    /// then reads.
+    /// Tries every assignment of in-flight packets to the claim's packet parameters that
+    /// `chosenPackets` has not yet filled. Adds one id per assignment to `viewIds`.
+    /// Assignments that give the claim the same inputs get the same id.
     private void addViews(int label, int inputKey, List<Packet<?>> chosenPackets, IntList viewIds) {
         if (chosenPackets.size() == packetParameters.size()) {
             if (viewOfKey.getOrZero(inputKey) == 0) {

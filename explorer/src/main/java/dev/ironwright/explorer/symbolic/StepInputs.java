@@ -107,9 +107,10 @@ final class StepInputs {
                 .toArray();
     }
 
-    /// Maps channel contents that look the same to an inbox-reading action to one
-    /// representative id. Returns `valueId` unchanged if the slot is not a channel, or if the
-    /// action does not read an inbox.
+    /// Returns one representative id for all channel contents that the action cannot
+    /// distinguish, because they differ only in packets that it ignores. Returns `valueId`
+    /// unchanged if the state-vector entry `slot` is not a channel, or if the action does not
+    /// read its host's inbox.
     private int representativeId(int slot, int valueId) {
         if (valueId == 0
                 || slot < transitionTables.firstChannelSlot()

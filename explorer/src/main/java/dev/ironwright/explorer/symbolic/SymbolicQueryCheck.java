@@ -62,8 +62,9 @@ final class SymbolicQueryCheck {
         var _ = refreshIfInputsChanged();
     }
 
-    /// Discards the cached results if the claim now reads different parts of the state, and
-    /// recomputes the projection onto those parts. Returns true if it did so.
+    /// Checks whether the claim has been found to read other parts of the state than before.
+    /// If so, discards the cached results, recomputes the projection of states onto those
+    /// parts, and returns true.
     private boolean refreshIfInputsChanged() {
         if (query.version() == queryVersion) {
             return false;
@@ -100,8 +101,9 @@ final class SymbolicQueryCheck {
         } while (refreshIfInputsChanged());
     }
 
-    /// Evaluates the claim on an element of the set that yields a tuple. This finds all further
-    /// reads at once, whereas the tuple's own evaluation has ended at the first one.
+    /// Discovers which further parts of the state the claim reads, by evaluating it on a
+    /// complete state from `set` whose projection is `tuple`. Evaluating the tuple alone would
+    /// stop at the first read of a part that the projection omits.
     private void extendInputs(int set, int[] tuple, BatchQueryEvaluator evaluation) {
         var before = new int[resources.stateVectorLength()];
         var state = new int[resources.stateVectorLength()];
@@ -115,9 +117,10 @@ final class SymbolicQueryCheck {
         }
     }
 
-    /// Decides whether to track which fields the claim reads, so that states that agree on
-    /// those fields share one evaluation. Tracking starts when many evaluations are pending,
-    /// and stops if it saves too few. Returns true if the claim's inputs changed as a result.
+    /// Turns field-level read tracking on or off, and returns true if the setting changed.
+    /// With tracking, states that agree on the fields that the claim reads share one
+    /// evaluation. Tracking is turned on when many evaluations are pending, and off when it
+    /// saves too few of them.
     private boolean adjustReadTracking(int inputSet, int newTuples) {
         var newTupleCount = diagrams.countTuples(newTuples);
         int minTupleCount = optimizations.threshold(READ_TRACKING_MIN_TUPLES, 1);

@@ -276,8 +276,8 @@ public final class SymbolicRun {
         }
     }
 
-    /// Returns those states without successors that are only waiting for time to pass: a later
-    /// clock tick would enable an action.
+    /// Returns the subset of `terminalStates` in which an action would become enabled if the
+    /// clocks advanced further.
     private int statesBlockedByClocks(int terminalStates) {
         var transitionTables = engine.context.transitionTables();
         var clockBlockedStates = new ArrayList<int[]>();
@@ -294,11 +294,11 @@ public final class SymbolicRun {
         return diagrams.setOf(clockBlockedStates);
     }
 
-    /// Replays a path to one of the given states with the explicit-state engine. Returns the
-    /// number that identifies the last expanded state.
+    /// Finds a path to a state in `stateSet` and replays it with the explicit-state engine.
+    /// Returns that engine's id for the last state that it expanded.
     ///
-    /// @param expandsLastState whether to expand the path's final state too, because the violation
-    /// or error is in one of its outgoing steps
+    /// @param expandsLastState whether to expand the path's final state too, because the
+    /// violation or error is in one of its outgoing steps
     private long replayPathTo(int stateSet, boolean expandsLastState) {
         var path =
                 new BackwardSearch(engine.relation, engine.transitions, reachedByRound)

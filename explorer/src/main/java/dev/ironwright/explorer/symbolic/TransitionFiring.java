@@ -118,9 +118,9 @@ final class TransitionFiring {
         }
     }
 
-    /// Delivers a packet in every state of the decision diagram `node`, and returns the
-    /// resulting diagram. The caller removes the packet from its channel, which is stored at a
-    /// higher level of the diagram.
+    /// Applies the receiver's step for a packet to every state in the decision diagram `node`,
+    /// and returns the diagram of the resulting states. The caller must remove the packet from
+    /// its channel, because the channel is stored above `node` in the diagram.
     private int deliverPacket(StepGroup group, int packetId, int node, int level) {
         var cache = deliveryCaches.computeIfAbsent(group, _ -> diagrams.newCache());
         int cachedResult = cache.get(packetId, node);
@@ -153,9 +153,9 @@ final class TransitionFiring {
                 : effectCache.put(effectId, node, applyEffectUncached(effectId, node, level));
     }
 
-    /// Returns true if the effect changes nothing: it writes only the ghost variables, they
-    /// have had just one value so far, and it keeps that value. Testing this avoids a cache
-    /// lookup for each diagram node.
+    /// Returns true if a state update only sets the ghost variables to the single value that
+    /// they have had so far. Such an update changes nothing, so skipping it saves a cache
+    /// lookup for each decision-diagram node.
     private boolean preservesConstantGhost(int effectId) {
         return relation.effects.firstLevel(effectId) == relation.ghostLevel
                 && relation.levels.get(relation.ghostLevel).valueCount() == 1

@@ -59,11 +59,13 @@ public final class CanonicalStates {
         return bestPermutation;
     }
 
-    /// Searches one subtree of the individualisation-refinement tree for the permuted state
-    /// with the smallest fingerprint. Returns the hash of the subtree's first leaf.
+    /// Searches one subtree of the individualisation-refinement tree (as in graph
+    /// canonicalization) for the permuted state with the smallest fingerprint. Returns the
+    /// hash of the subtree's first leaf.
     ///
-    /// @param searchedHashes the first-leaf hashes of the sibling subtrees. A subtree with one
-    /// of these hashes is symmetric to a searched sibling, and is skipped.
+    /// @param searchedHashes the results for the sibling subtrees searched so far. If this
+    /// subtree's first leaf has one of these hashes, the subtree is symmetric to that sibling
+    /// and the rest of it is skipped.
     private long searchSubtree(int depth, Set<Long> searchedHashes) {
         colourRefinement.refine(statesByDepth[depth], coloursByDepth[depth]);
         sortByColour(depth);
@@ -124,8 +126,9 @@ public final class CanonicalStates {
         permutation.addSwap(elementIndex);
     }
 
-    /// Finds the first run of equally coloured hosts or values in which swapping two members
-    /// changes the state. Returns the index at which the run starts, or -1 if there is none.
+    /// Finds the first group of hosts or values that have the same colour
+    /// (permutation-invariant hash), but that cannot all be swapped without changing the
+    /// state. Returns the index of the group's first member, or -1 if there is no such group.
     private int firstAmbiguousColourClass(int depth) {
         var elementColours = coloursByDepth[depth];
         for (int elementIndex = 0; elementIndex + 1 < elementColours.length; elementIndex++) {
@@ -155,8 +158,9 @@ public final class CanonicalStates {
         return lastIndex + 1;
     }
 
-    /// Copies the state and its colouring to the next depth of the search tree. In the copy,
-    /// gives the host or value at index `elementIndex` a unique colour.
+    /// Copies the state and the colours (permutation-invariant hashes) of its hosts and values
+    /// to the next depth of the search tree. In the copy, gives the host or value at
+    /// `elementIndex` a unique colour, to break a tie.
     private void individualise(int depth, int elementIndex) {
         if (depth + 1 == statesByDepth.length) {
             statesByDepth = Arrays.copyOf(statesByDepth, depth + 2);

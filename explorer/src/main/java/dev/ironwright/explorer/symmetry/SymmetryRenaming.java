@@ -145,7 +145,8 @@ record SymmetryRenaming(
                         Records.construct(layout.constructor.orElseThrow(), renamedComponents));
     }
 
-    /// Returns false for the containers of unknown libraries.
+    /// Returns true if a collection or map of the same kind can be built from renamed
+    /// elements. This is not possible for classes from unsupported third-party libraries.
     private static boolean canRebuild(Object container) {
         return container instanceof PCollection<?>
                 || container instanceof PMap<?, ?>
@@ -244,7 +245,9 @@ record SymmetryRenaming(
         };
     }
 
-    /// A view, such as one of `Sets.union`, can have an order without reporting it.
+    /// Returns true if the container is a wrapper from a `Collections.unmodifiable…` method.
+    /// The wrapped container may have a defined iteration order that the wrapper does not
+    /// report.
     private static boolean isUnmodifiableView(Object container) {
         return container.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
     }

@@ -180,8 +180,9 @@ final class ActionResultCache {
                 : -1;
     }
 
-    /// Returns the id of a value that an action wrote outside its own host: either new shared
-    /// variables, or the new state of the second host in a two-host action.
+    /// Interns a value that an action wrote in addition to its own host's state, and returns
+    /// its id. The value is the new state of the second host for a two-host action, and the
+    /// new shared variables otherwise.
     private int internWrittenValue(LocalCell.Key resultKey, Object writtenValue) {
         int partnerIndex = partnerHostIndex(resultKey);
         if (partnerIndex < 0) {

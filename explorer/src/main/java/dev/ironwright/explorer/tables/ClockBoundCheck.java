@@ -54,9 +54,10 @@ final class ClockBoundCheck {
                                         + " that depends on the clock bound."));
     }
 
-    /// Returns true if the clock bound is what blocks this state: all clocks are at the final
-    /// tick `lastTick`, and a later tick up to `2 * last + 1` would enable an action. Model errors
-    /// at those later ticks are ignored, because they are outside the model's bounds.
+    /// Returns true if the state is stuck only because the model limits clocks to `lastTick`.
+    /// All clocks must be at that limit, and some later clock value up to `2 * lastTick + 1`
+    /// must enable an action. Errors in the model at those later values are ignored, because
+    /// the values are out of bounds.
     private boolean isBlockedByClockBound(GlobalState state, int lastTick) {
         var environment = state.environment().orElseThrow();
         int extendedLastTick = 2 * lastTick + 1;

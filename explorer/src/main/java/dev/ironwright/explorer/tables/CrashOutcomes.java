@@ -102,9 +102,9 @@ final class CrashOutcomes {
         uncheckedCrashes.clear();
     }
 
-    /// Checks that a host crash respects the declared symmetry: permuting the state before the
-    /// crash must permute the possible states after it. Also queues the permuted crash to be
-    /// checked in turn.
+    /// Checks that a host crash is symmetric: applying `swap` and then crashing must give the
+    /// same states as crashing and then applying `swap`. Also queues the swapped crash for the
+    /// same check.
     private void checkSymmetryOf(Crash crash, Equivariance.Exchange swap) {
         var swapMapping = swap.images();
         int permutedHostIndex = swapMapping.host(crash.hostIndex);

@@ -324,7 +324,8 @@ public final class Equivariance {
         return encodedEffects;
     }
 
-    /// Encodes an outcome as ids, ignoring the order of sends to different hosts.
+    /// Encodes one outcome of an action as an array of ids, so that outcomes can be compared.
+    /// The encoding ignores the relative order of packets sent to different hosts.
     private ImmutableIntArray encodeEffect(LocalCell.LocalMove move) {
         if (move.sends().isEmpty()) {
             return ImmutableIntArray.of(move.next(), move.shared());

@@ -290,8 +290,9 @@ public final class InboxReader implements StepInput.InboxInterner {
         return filteredContents.add(new FilteredContent(contentKey, distinctMessageIds, packets));
     }
 
-    /// Appends one channel's relevant packets (`filteredContentId`) to a partly built inbox, and
-    /// returns the id of the resulting inbox.
+    /// Appends the packets from one channel to a partly built inbox, and returns the id of the
+    /// resulting inbox. `filteredContentId` identifies those packets of the channel that the
+    /// action reads.
     private int extendInbox(int partialInboxId, int filteredContentId) {
         if (filteredContentId == 0) {
             return partialInboxId;

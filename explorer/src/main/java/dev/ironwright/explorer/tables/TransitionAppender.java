@@ -62,7 +62,8 @@ record TransitionAppender(Tables transitionTables, ActionResultCache actionResul
                 : -1;
     }
 
-    /// Returns `newId`, or -1 if it equals the slot's current id, so that no write is needed.
+    /// Returns `newId` if it differs from `currentId`, and otherwise -1, which means
+    /// "unchanged".
     private static int idIfChanged(int newId, int currentId) {
         return newId == currentId ? -1 : newId;
     }

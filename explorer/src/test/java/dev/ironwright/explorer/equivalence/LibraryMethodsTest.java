@@ -95,7 +95,11 @@ class LibraryMethodsTest {
         assertThrows(AssertionError.class, () -> listedMethodIgnoresComparator(entry));
     }
 
-    /// Returns the contents of the result and of the operands, or nothing after an exception.
+    /// Calls a library method with random operands, one of which is a sorted set or map.
+    /// Returns the contents of the result and of each operand after the call, or an empty list
+    /// if the method throws.
+    ///
+    /// @param tiesAllKeys whether the container's comparator returns 0 for all keys
     private static List<List<?>> runOnSortedContainer(
             Entry entry, Executable method, int trial, boolean tiesAllKeys)
             throws ReflectiveOperationException {
@@ -201,8 +205,9 @@ class LibraryMethodsTest {
                         .isPresent();
     }
 
-    /// Returns empty if the method throws an exception. An element throws an `AssertionError`
-    /// if the method looks inside it.
+    /// Calls a library method with random operands and returns a record of the call, or empty
+    /// if the method throws a runtime exception. Fails the test if the method inspects the
+    /// contents of a container's elements.
     private static Optional<Run> run(Entry entry, Executable method, RandomOperands random)
             throws ReflectiveOperationException {
         var operands = operands(entry, method, random);

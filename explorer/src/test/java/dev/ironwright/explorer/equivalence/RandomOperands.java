@@ -181,7 +181,8 @@ final class RandomOperands {
         return candidates.get(random.nextInt(candidates.size()));
     }
 
-    /// Returns a pure function that maps several arguments to the same result.
+    /// Returns a random, pure implementation of the functional interface `type`. Its results
+    /// are drawn from very few values, so that different arguments often give the same result.
     private Object function(Class<?> type, String methodName) {
         int salt = random.nextInt(100);
         InvocationHandler handler =

@@ -136,8 +136,8 @@ record FaultSteps(Instance instance) {
         }
     }
 
-    /// Returns all partitions of the given kinds, by assigning each host to the first group,
-    /// the second group or both.
+    /// Returns all network partitions of the given kinds. Each partition is a pair of host
+    /// groups, and a host may belong to one group or to both.
     private static Set<Set<Set<HostId>>> splits(List<HostId> hosts, Set<Faults.Partition> kinds) {
         var all = new LinkedHashSet<Set<Set<HostId>>>();
         for (int assignment = 0; assignment < Math.pow(3, hosts.size()); assignment++) {

@@ -211,7 +211,9 @@ public final class RandomSource {
                 seed, idioms, alternatives.replaceAll("$1"), alternatives.replaceAll("$2"));
     }
 
-    /// Appends a template. Here `#T` adds the idioms' terms, and `#Q` passes on the backlog.
+    /// Fills in a template and appends it to the generated source code. `#T` is replaced with
+    /// one `+ term` for each selected code idiom that defines a term. `#Q` is replaced with
+    /// the argument `, self.backlog` if the generated model has that field.
     private void append(String template, String... nodes) {
         var terms =
                 idioms.stream()

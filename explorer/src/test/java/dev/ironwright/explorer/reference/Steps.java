@@ -384,8 +384,8 @@ public final class Steps {
                 .toList();
     }
 
-    /// Returns the transitions of an outcome. A disabled action has none, and a stuttering
-    /// action has one that keeps the state `self`.
+    /// Returns the transitions in an action's result. A disabled action has none. A stuttering
+    /// action has one, which leads back to the current state `self`.
     private static List<? extends Outcome.Move<?>> moves(Outcome<?> outcome, Object self) {
         return switch (outcome) {
             case Outcome.Skip<?> _ -> List.of();

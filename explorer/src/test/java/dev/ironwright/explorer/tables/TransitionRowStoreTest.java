@@ -70,7 +70,8 @@ class TransitionRowStoreTest {
         return evicted;
     }
 
-    /// Returns the successors of each of the first `STATES` states, in breadth-first order.
+    /// Explores the model breadth-first, up to `STATES` states, and returns the list of
+    /// successors of each state.
     private static List<List<Neighbour>> explore(Tables tables) {
         var values = new StateVectorCodec(tables);
         var states = new LinkedHashSet<GlobalState>();

@@ -447,8 +447,8 @@ public final class ClaimEvaluator {
         return witness.isEmpty() || !((Witnessed) claim).accepts(witness.get());
     }
 
-    /// Returns true if the witness is one of the candidates. Compares by identity first,
-    /// which usually succeeds and reads no fields.
+    /// Returns true if `witnessCandidates` contains `witness`. Compares by identity first,
+    /// which usually succeeds and avoids the field reads of `equals`.
     @SuppressWarnings("ReferenceEquality")
     private static boolean isAmong(List<?> witnessCandidates, Object witness) {
         return witnessCandidates.stream().anyMatch(candidate -> candidate == witness)

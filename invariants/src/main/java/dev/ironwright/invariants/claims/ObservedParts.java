@@ -48,10 +48,11 @@ public final class ObservedParts {
         }
     }
 
-    /// Returns the parts of the state (such as hosts) that a quantified variable ranges over,
-    /// and caches them. Not for packet variables, whose range grows during the search.
+    /// Returns the parts of the state, such as hosts, that a quantified variable ranges over,
+    /// and caches the result. The variable must not range over packets, because that range
+    /// grows during the search.
     ///
-    /// Does not use `computeIfAbsent`, because this method can be called recursively.
+    /// This method can be called recursively, so it cannot use `computeIfAbsent`.
     private List<ObservedPart> nonPacketParts(Component component) {
         var cachedParts = partsByComponent.get(component);
         if (cachedParts == null) {

@@ -131,9 +131,9 @@ public final class UncachedClaimCheck {
         return componentValues;
     }
 
-    /// Returns the in-flight packets that have the message type of one of the claim's
-    /// quantified variables. Requires a state whose network is encoded as a bit set, with one
-    /// bit per packet.
+    /// Returns the in-flight packets that the claim's quantified variable at `componentIndex`
+    /// ranges over. The network in `stateVector` must be encoded as a bit set, with one bit
+    /// per packet.
     private Object[] packetsInBitForm(int componentIndex, int[] stateVector) {
         var messageType =
                 ((Component.Packets) claim.claimType().components().get(componentIndex)).message();

@@ -310,7 +310,8 @@ public final class LogReplayer {
                 : earliestLog;
     }
 
-    /// Polls each exhausted log for a newly written line. Returns true if any log has one.
+    /// Tries to read another line from each log that had reached the end of its file. Returns
+    /// true if any new line was read.
     private boolean readNewLines() throws IOException {
         boolean hasNewLine = false;
         for (var hostLog : hostLogs) {
@@ -360,8 +361,9 @@ public final class LogReplayer {
         return currentState.isInFlight(packet) || !hasLog(packet.source());
     }
 
-    /// Reports a receive of a packet that was never sent, if any log is blocked on one. Only
-    /// the earliest blocked line is reported, because it may be the cause of the others.
+    /// Returns a mismatch if the replay is stuck at a log line that receives a packet that was
+    /// never sent. If several logs are stuck, reports only the earliest line, because it may
+    /// have caused the others.
     private Optional<ConformanceResult> reportUnsentPacket() {
         return logsWithPendingLine()
                 .min(Comparator.comparingLong(HostLog::timestampMillis))

@@ -284,9 +284,9 @@ final class LoggedStepMatcher {
         return Records.construct(type.record(), componentValues.toArray());
     }
 
-    /// Supplies an action parameter that is not logged because it comes from the model's
-    /// configuration. Returns the bounds record or the protocol-parameter record, whichever
-    /// has the given type, or empty if neither does.
+    /// Returns the model's configuration record of the given type, which is either its bounds
+    /// or its protocol parameters. Returns empty if neither has that type. Actions can take
+    /// these records as arguments, but logs omit them.
     private Optional<Object> boundsRecordOfType(Class<?> type) {
         return Stream.of(modelInstance.bounds(), BoundsType.configured(modelInstance.bounds()))
                 .filter(type::isInstance)

@@ -103,8 +103,9 @@ final class FieldOmittingHasher {
         return transitionTables.environment(valueId);
     }
 
-    /// Returns one copy of the value for each of its fields, with that field left out, keyed
-    /// by field name. For a channel, each copy leaves out the packets of one message type.
+    /// Returns a map from each field name of `value` to a copy of `value` without that field.
+    /// If `value` is a channel's content, maps each message type to a copy without the packets
+    /// of that type.
     private Map<String, Object> variantsWithOneOmission(Object value) {
         if (slot >= transitionTables.firstChannelSlot()) {
             return withEachMessageTypeOmitted((List<?>) value);

@@ -57,9 +57,9 @@ public final class StateCountFactors {
         return hashersBySlot.get(slot);
     }
 
-    /// Returns the index of a field or message type, and registers it if it is new. A new one
-    /// gets a copy of the HyperLogLog counter of all states, because ignoring it would not
-    /// have merged any earlier states.
+    /// Returns the index of the HyperLogLog counter that counts distinct states while ignoring
+    /// the named field or message type. A missing counter is created as a copy of the counter
+    /// of all states, because the field did not occur in any earlier state.
     private int fieldIndexOf(String fieldName) {
         synchronized (fieldIndices) {
             var cachedIndex = fieldIndices.get(fieldName);

@@ -67,8 +67,9 @@ public final class UnboundedFieldDetector {
                         Forecast.endless(report.census().distinct(), growingFieldNames));
     }
 
-    /// Returns the fields that keep growing, such as `Worker.sent`. If there are none,
-    /// returns the message types whose packets keep accumulating.
+    /// Runs the model randomly for a limited time, and returns the names of the fields whose
+    /// values keep growing. If there are none, returns the message types whose packets keep
+    /// accumulating.
     private static List<String> findGrowingFieldsWithTimeout(Instance instance) {
         var fieldNames = new ArrayList<String>();
         var thread =

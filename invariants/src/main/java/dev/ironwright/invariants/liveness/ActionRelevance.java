@@ -108,8 +108,9 @@ final class ActionRelevance {
                 .anyMatch(typeReferencesByAction.get(actionIndex)::make);
     }
 
-    /// Returns whether an action may change the ghost variables. If the ghost code inspects
-    /// particular message types, the action must send one of them; otherwise every action may.
+    /// Returns whether an action may change the ghost variables. If the code that updates them
+    /// inspects particular message types, only actions that send one of those types count.
+    /// Otherwise, all actions count.
     private boolean isObservedByGhost(int actionIndex, Class<?> ghostClass) {
         var ghostReferences = Mentions.by(ghostClass, modelInstance);
         var observedMessageTypes =

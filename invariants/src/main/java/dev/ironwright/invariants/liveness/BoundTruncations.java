@@ -216,9 +216,9 @@ final class BoundTruncations {
         return new Event(NO_EVENT_ID, actionIndex, step, Optional.of(actionResult.state()));
     }
 
-    /// Returns true if the action would behave differently, or throw, with its clock past the
-    /// model's clock bound. An enabled action always counts as different if the model has
-    /// ghost variables, because they can record the clock value.
+    /// Returns true if the action would behave differently, or throw, if its host's clock
+    /// exceeded the model's maximum clock value. If the model has ghost variables, returns
+    /// true for every enabled action, because they can record the clock value.
     private boolean differsAfterLastTick(LocalCell actionResult, List<?> outcomes) {
         if (transitionTables.hasGhost() && !outcomes.isEmpty()) {
             return true;

@@ -77,9 +77,10 @@ final class ClockBoundSampler {
         }
     }
 
-    /// Returns the ids of sample environments whose clocks are past the model's clock bound.
-    /// The samples advance either all clocks together, or a single clock by one tick. Returns
-    /// an empty array if any clock of the given environment is still below the bound.
+    /// Returns the ids of sample environments (states of the faults and clocks) in which
+    /// clocks exceed the model's maximum clock value. Each sample advances either all clocks
+    /// of the given environment together, or one clock by one tick. Returns an empty array if
+    /// any clock has not yet reached the maximum.
     private int[] laterEnvironmentIds(int environmentId) {
         var currentEnvironment = stateGraph.transitionTables().environment(environmentId);
         if (currentEnvironment.clocks().values().stream()

@@ -125,8 +125,9 @@ final class LassoDecider {
                 List.of());
     }
 
-    /// Evaluates a claim's premise and conclusion in one state, and returns them as bit
-    /// flags.
+    /// Evaluates the premise and the conclusion of a liveness claim in one state. Returns
+    /// `PREMISE_BIT` if the premise holds, combined with `CONCLUSION_BIT` if the conclusion
+    /// holds.
     private static int evaluatePredicates(Claim claim, boolean arePacketsInFlight) {
         return switch ((Temporal) claim) {
             case LeadsTo temporalClaim ->

@@ -83,9 +83,10 @@ final class LinkTickCounter {
         return longestStay;
     }
 
-    /// Expands one state in a breadth-first search of one stage (link) of a liveness proof,
-    /// and enqueues the successors in that stage. Returns the most clock ticks that elapse
-    /// from entering the stage to the end of a step from this state.
+    /// Expands one state of a breadth-first search through the states in which step
+    /// `linkIndex` of a liveness proof applies. Enqueues the successors in which that proof
+    /// step still applies. Returns the path through this state to a successor that takes the
+    /// most clock ticks, counted from when the proof step began to apply.
     private Optional<StayInLink> expandState(
             List<Integer> stateQueue,
             int queuePosition,
@@ -138,8 +139,8 @@ final class LinkTickCounter {
         return pathStates;
     }
 
-    /// Returns the states at which a behaviour enters the given stage (link) of a liveness
-    /// proof, sorted by clock value.
+    /// Returns the states in which step `linkIndex` of a liveness proof begins to apply,
+    /// sorted by clock value. A liveness proof is a chain of leads-to steps, called links.
     private int[] entryStates(int linkIndex) {
         return IntStream.range(0, rankByState.length)
                 .flatMap(stateIndex -> entryStatesFrom(stateIndex, linkIndex))

@@ -68,8 +68,8 @@ final class LivenessClaimDecider {
                 : claimResult.withTruncatingBounds(List.copyOf(reachedBoundNames));
     }
 
-    /// Returns the names of the model's bounds that cut off at least one transition. Scans the
-    /// entire state graph, because the search for one claim may visit only some states.
+    /// Returns the names of the model's bounds that suppress at least one transition. Scans
+    /// the entire state graph, because checking a claim may have visited only some states.
     private Set<String> reachedBoundNames() {
         if (!hasScannedAllStates && stateGraph.truncations().mayRemoveSteps()) {
             var successorBuffer = new SuccessorBuffer(stateGraph);

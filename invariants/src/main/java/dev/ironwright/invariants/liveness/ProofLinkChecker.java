@@ -79,9 +79,9 @@ final class ProofLinkChecker {
         return stateIndex;
     }
 
-    /// Checks that each transition from a state obeys the WF1 rule for one stage (link) of a
-    /// liveness proof, and records any violation. Returns true if the stage's helpful action
-    /// is enabled in the state.
+    /// Checks the transitions from a state against Lamport's WF1 rule for leads-to step
+    /// `linkIndex` of a liveness proof, and records any violation. Returns true if
+    /// `helpfulStep`, the action that must make progress, is enabled in the state.
     private boolean checkSuccessors(int stateIndex, int linkIndex, Helper helpfulStep) {
         boolean isHelpfulStepEnabled = false;
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
@@ -196,9 +196,9 @@ final class ProofLinkChecker {
         return tickCount == 1 ? "1 tick" : tickCount + " ticks";
     }
 
-    /// Reports a flaw in the liveness proof if a fair behaviour can stay forever in states
-    /// where the helpful action is disabled. Under strong fairness, the action may be disabled
-    /// temporarily, but not forever.
+    /// Records a flaw in the liveness proof if a fair behaviour can stay in `disabledStates`
+    /// forever. These are the states in which the action that must make progress is disabled.
+    /// Strong fairness allows that action to be disabled only temporarily.
     private void checkStarvation(BitSet disabledStates) {
         new LassoSearch(stateGraph, fairnessAssumptions)
                 .findLasso(new ViolationPattern(disabledStates, disabledStates, disabledStates))

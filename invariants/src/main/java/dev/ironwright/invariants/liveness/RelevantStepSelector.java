@@ -122,8 +122,9 @@ final class RelevantStepSelector {
                 .orElse(actionRelevance.irrelevantDistance());
     }
 
-    /// Returns the index of the trace step that a disabled action most recently depends on:
-    /// the send of its packet if it has one, otherwise the last step of its host.
+    /// Returns the index of the latest trace step that a disabled action depends on. This is
+    /// the step that sent the action's packet or, if the action receives no packet, the last
+    /// step of its host.
     private int lastCauseIndex(Disabled disabledAction) {
         return lastCauseIndex(steps.size(), disabledAction.packet(), disabledAction.host());
     }
@@ -138,9 +139,9 @@ final class RelevantStepSelector {
         };
     }
 
-    /// Searches the trace backwards from `stepIndex`, and returns the index of the first match or
-    /// `NO_STEP`. If a packet is given, the step must have sent it. Otherwise, if a host is
-    /// given, the step must belong to that host. Otherwise any step matches.
+    /// Returns the index of the last step before `stepIndex` that sent `packet` or, if
+    /// `packet` is empty, that `host` took. If both are empty, any step matches. Returns
+    /// `NO_STEP` if no step matches.
     private int lastCauseIndex(int stepIndex, Optional<Packet<?>> packet, Optional<HostId> host) {
         return packet.isPresent()
                 ? lastIndexMatching(

@@ -194,8 +194,9 @@ final class ValueCopier {
         return Collections.unmodifiableSortedSet(sortedCopy);
     }
 
-    /// Returns the comparator for a copied collection. Only natural order is supported,
-    /// because a custom comparator expects the original classes.
+    /// Returns a natural-order comparator for the copy of a sorted collection, or throws if
+    /// `originalComparator` is a custom one. A custom comparator cannot be reused, because the
+    /// copied elements are instances of instrumented classes that it does not accept.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Comparator<@Nullable Object> requireNaturalOrder(
             @Nullable Comparator<?> originalComparator) {

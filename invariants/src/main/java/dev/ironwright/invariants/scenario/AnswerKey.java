@@ -128,7 +128,9 @@ public final class AnswerKey {
                 : Optional.empty();
     }
 
-    /// Finds exactly one value among the words. All other words must be mere labels.
+    /// Parses the words of a typed answer as a value of the expected type. Returns empty
+    /// unless the words contain exactly one such value, and the remaining words, such as field
+    /// names, do not change its meaning.
     private Optional<ValuePattern> interpretWords(List<String> answerWords) {
         var unusedWords = new ArrayList<>(answerWords);
         var value = answerType.takeValue(unusedWords);

@@ -34,13 +34,12 @@ final class AnswerSpoilerFilter {
     }
 
     /// Returns the index of the last trace state that can be shown without revealing the
-    /// answer to an exercise question. This is the state of the preceding question, or else
-    /// the initial state.
+    /// answer to the next exercise question. This is the state that the previous question
+    /// asked about, or the initial state if there is no previous question. Returns -1 if the
+    /// next question is about the initial state.
     ///
-    /// @param nextQuestionPosition the index of the state that the first unsolved question asks
-    ///     about
-    ///
-    /// @return the index, or -1 if even the initial state must be hidden
+    /// @param nextQuestionPosition the index of the state that the first unsolved question
+    /// asks about
     private static int lastVisiblePosition(ReplayResult replayResult, int nextQuestionPosition) {
         return replayResult.questions().stream()
                 .mapToInt(ReplayResult.GradedQuestion::stepCount)

@@ -73,7 +73,8 @@ final class AnswerTypes {
                 rawClass == Object.class ? "value" : rawClass.getSimpleName());
     }
 
-    /// Returns true for a record with fields and the implicit `toString`, which is final.
+    /// Returns true if the type is a record that has at least one component and uses the
+    /// compiler-generated `toString`. That method is recognized by its `final` modifier.
     private static boolean isPrintedAsFields(Class<?> type) {
         return type.isRecord()
                 && !Records.components(type).isEmpty()

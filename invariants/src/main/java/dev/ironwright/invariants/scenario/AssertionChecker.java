@@ -97,7 +97,8 @@ final class AssertionChecker {
                 : Optional.of("the goals satisfied in this state are " + satisfiedGoals);
     }
 
-    /// Checks a `violates` assertion, and allows the claim to be violated from then on.
+    /// Checks a scenario's assertion that the named claim is violated, and returns a failure
+    /// message if it is not. Later violations of the claim are treated as expected.
     private Optional<String> checkViolated(Trace trace, String claimName) {
         expectedViolatedClaims.add(claimName);
         return checkClaimExists(claimName)

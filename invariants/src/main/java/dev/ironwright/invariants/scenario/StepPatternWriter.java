@@ -115,7 +115,8 @@ public final class StepPatternWriter {
                 enabledTransitions);
     }
 
-    /// Returns the parameters of an action, omitting the model's bounds.
+    /// Returns a pattern that exactly matches each argument of an action, except arguments
+    /// that only hold the model's configuration (its bounds).
     private List<FieldPattern> parameterPatterns(Action<?> action) {
         return Records.components(action.getClass()).stream()
                 .filter(component -> !BoundsType.isPart(boundsClass, component.getType()))

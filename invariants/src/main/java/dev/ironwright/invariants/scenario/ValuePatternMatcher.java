@@ -68,9 +68,9 @@ record ValuePatternMatcher(boolean requiresAllFields) {
         return record.getClass().getSimpleName();
     }
 
-    /// Returns the number of fields that a pattern must list to specify the record completely.
-    /// A field that is omitted from the record's printed form counts only if the pattern lists
-    /// it.
+    /// Returns the number of fields that a pattern must list to specify a record completely.
+    /// Fields that are hidden when the record is printed are optional, so they are counted
+    /// only if `fieldPatterns` lists them.
     private static long requiredFieldCount(Record record, List<FieldPattern> fieldPatterns) {
         return Records.components(record.getClass()).stream()
                 .filter(component ->

@@ -44,10 +44,10 @@ class DirectEvaluationTest {
     private static final Plan PLAN = Plan.DEFAULT.withDeadlock(false);
     private static final int SIDE = 90;
 
-    /// Returns a model with two shared counters and no hosts.
+    /// Compiles a model with two shared counters and no hosts.
     ///
-    /// @param lateStatement Java source that runs in one deep step, long after the search has
-    /// stopped caching step results
+    /// @param lateStatement a Java statement that an action runs only when both counters are
+    /// 80. By then, the search has stopped caching the results of actions.
     private static Instance grid(String lateStatement, String members) {
         var source =
                 """

@@ -80,8 +80,9 @@ class PacketSearchesTest {
         return expected.verdict().counterexample().filter(it -> it.length() > 3).isPresent();
     }
 
-    /// Returns the comparable parts of a report. Counts are omitted after a model error,
-    /// because it ends the search in the middle of a level.
+    /// Returns the parts of a report that must be equal in all caching modes. State counts are
+    /// omitted after an error in the model, because the error stops the search partway through
+    /// a breadth-first level.
     private static Object outcome(Report report) {
         return report.verdict() instanceof Verdict.Failed(var mistake, var trace)
                 ? List.of(mistake.kind(), trace.map(Trace::length))

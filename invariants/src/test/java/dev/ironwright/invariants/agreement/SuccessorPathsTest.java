@@ -210,12 +210,14 @@ class SuccessorPathsTest {
         assertPacketBitsAgree(Sweeps.fixed("0 2 8"), 3, 1);
     }
 
-    /// Asserts that searches which store packets as bitsets agree with the unoptimized search.
+    /// Asserts that searches that store packets as bitsets agree with the unoptimized search.
+    /// Also asserts that enough of the searches exercise that representation.
     ///
-    /// @param minUses the minimum number of searches that must switch to bitsets
+    /// @param minUses the minimum number of searches that must start using bitsets
     ///
-    /// @param minExits the minimum number of searches that must switch from bitsets to each
-    /// other successor generator, and also the minimum number that must find a violation
+    /// @param minExits the minimum number of searches for each way of ending that use:
+    /// switching to cached transitions, switching to uncached transitions, and finding a
+    /// violation
     private static void assertPacketBitsAgree(LongStream seeds, int minUses, int minExits) {
         var runs = new ArrayList<Run>();
         Sweeps.forEach(

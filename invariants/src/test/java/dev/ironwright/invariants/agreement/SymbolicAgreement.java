@@ -54,8 +54,9 @@ final class SymbolicAgreement {
         return Optional.of(reports.getFirst());
     }
 
-    /// Returns the comparable parts of a report. Counts and coverage are included only if no
-    /// counterexample or error ended the search.
+    /// Returns the parts of a report on which the symbolic and explicit-state searches must
+    /// agree. State counts and coverage are included only if no counterexample or error ended
+    /// the search.
     private static List<?> outcome(Report report) {
         if (report.verdict().counterexample().isPresent()
                 || report.verdict() instanceof Verdict.Failed) {

@@ -80,7 +80,8 @@ final class CacheInternals {
         return objects.stream().filter(it -> it.getClass().getName().endsWith("." + className));
     }
 
-    /// Returns the value of a field in every instance of a class.
+    /// Returns the value of the named field in each object of the named class within the
+    /// inspected caches.
     private <T> Stream<T> valuesOf(String className, String fieldName, Class<T> type) {
         return instancesOf(className)
                 .map(owner -> {
@@ -165,8 +166,9 @@ final class CacheInternals {
                         .forEach(second -> results.put(first, second, HOLDS)));
     }
 
-    /// Corrupts the cache with entries which say that the claim holds whatever packets are in
-    /// flight. Adds only 12, because the cache may be cleared when it reaches 32 entries.
+    /// Corrupts the cache with false entries, which state that the claim holds regardless of
+    /// the packets in flight. Adds only 12 entries, to stay below the size of 32 at which the
+    /// cache may be cleared.
     private static void putPassesWithoutSearches(Object cache) {
         try {
             var put =

@@ -115,8 +115,9 @@ class ReadPartsTest {
         return new EvaluationCounts(tracked.tuples(), untracked.tuples());
     }
 
-    /// Checks the step claims on one transition, using the cache of passing steps as a search
-    /// does. Asserts that the result is `violatedClaim`.
+    /// Checks the step claims on one transition, reading and updating the cache of passing
+    /// transitions as a real search does. Asserts that the index of the violated claim, or
+    /// `Monitor.NONE`, equals `violatedClaim`.
     private static void assertSameStep(
             int violatedClaim, ClaimMonitor claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);

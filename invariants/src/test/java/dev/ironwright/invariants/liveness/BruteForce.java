@@ -48,8 +48,9 @@ record BruteForce(RandomGraphWalk.Bounds bounds) {
                 && IntStream.range(0, RandomGraphWalk.ACTIONS).allMatch(a -> isFair(a, set));
     }
 
-    /// Returns whether a cycle through every edge among the given nodes is fair to the action.
-    /// If this cycle is unfair, so is every other cycle that visits exactly these nodes.
+    /// Returns whether a cycle that takes every edge between the nodes in `set` satisfies the
+    /// action's fairness condition. If it does not, no other cycle through exactly these nodes
+    /// does.
     private boolean isFair(int action, BitSet set) {
         boolean taken = set.stream().anyMatch(node -> steps(action, node).anyMatch(set::get));
         boolean enabledSomewhere = set.stream().anyMatch(node -> enabled(action, node));

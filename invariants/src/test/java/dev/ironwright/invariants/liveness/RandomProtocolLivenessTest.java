@@ -204,9 +204,9 @@ class RandomProtocolLivenessTest {
                     : EnumSet.noneOf(FlawKind.class);
         }
 
-        /// Checks the action that should advance one stage (`link`) of a liveness proof.
-        /// Returns the errors found in the given state: the action has no fairness condition,
-        /// is disabled, or can stay disabled forever.
+        /// Returns the flaws, in one state, of the action `helper` that must make progress in
+        /// step `link` of a liveness proof. The possible flaws are that the action has no
+        /// fairness condition, is disabled, or can stay disabled forever.
         private Set<FlawKind> enablingFlaws(Helper helper, int state, int link, int host) {
             IntPredicate waits = s -> rank(s, host) == link && !enabled(helper, s);
             if (isStronglyFair(helper).isEmpty()) return EnumSet.of(FlawKind.UNFAIR);
@@ -233,8 +233,8 @@ class RandomProtocolLivenessTest {
             };
         }
 
-        /// Returns true if the helpful action is strongly fair, false if it is only weakly
-        /// fair, and empty if no fairness condition covers it.
+        /// Returns true if the action that `helper` describes is strongly fair, false if it is
+        /// only weakly fair, and empty if it has no fairness condition.
         private Optional<Boolean> isStronglyFair(Helper helper) {
             return instance.setup().fairness().stream()
                     .filter(each ->

@@ -125,9 +125,9 @@ class TimedLinksTest {
         assertEquals(ticks.orElse(0) > bounds.maxTicks(), late, bounds::toString);
     }
 
-    /// Returns the maximum number of clock ticks that the host can spend in one stage of a
-    /// liveness proof. Computes it by brute force, tracking for each state the tick at which
-    /// the stage was entered.
+    /// Returns the maximum number of ticks of the host's clock for which the condition of one
+    /// liveness-proof step can remain true. Computes this reference value by brute force,
+    /// pairing each state with the tick at which the condition became true.
     private static Optional<Integer> maxTicksInLink(
             Instance instance, Changing.Bounds bounds, int host) {
         var stepper = new SuccessorGenerator(instance);

@@ -35,8 +35,8 @@ class StandaloneTest {
                 .set("spark.executor.extraJavaOptions", "-XX:TieredStopAtLevel=1");
     }
 
-    /// Returns a listener that starts one more Spark worker when the running search has the
-    /// given number of executors.
+    /// Returns a progress listener that starts one more Spark worker, the first time that the
+    /// number of live executors equals `executors`.
     private static Progress.Listener addWorker(StandaloneCluster spark, int executors, int cores) {
         var workerAdded = new AtomicBoolean();
         return progress -> {

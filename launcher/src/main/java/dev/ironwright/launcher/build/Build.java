@@ -80,8 +80,9 @@ public final class Build {
         }
     }
 
-    /// Builds if necessary while holding a file lock, so that concurrent starts wait for one
-    /// build. The OS releases the lock even after a crash.
+    /// Builds the application if it is out of date, and returns the exit status. Holds a file
+    /// lock, so that processes that start at the same time wait for one build. The OS releases
+    /// the lock even after a crash.
     private int buildUnderLock() throws IOException, InterruptedException {
         Files.createDirectories(appFolder);
         try (var lockChannel = openForWriting(targetFolder.resolve("build.lock"));
@@ -171,8 +172,8 @@ public final class Build {
         return 0;
     }
 
-    /// Resets modification times that are in the future, which would make every build look
-    /// stale.
+    /// Sets the modification time of source files that are dated in the future to the current
+    /// time. Otherwise every build would appear out of date.
     private void resetFutureTimestamps() throws IOException {
         var now = FileTime.from(Instant.now());
         for (var source : sourcePaths()) {
@@ -274,8 +275,9 @@ public final class Build {
         }
     }
 
-    /// Creates the ahead-of-time caches (JEP 514) for checks and for the window. Failures are
-    /// ignored. A cache records the paths of its classes, so it is valid only in this folder.
+    /// Creates the JVM's ahead-of-time caches (JEP 514), one for command-line model checking
+    /// and one for the GUI. Failures are ignored. A cache records the class path, so it
+    /// becomes invalid if the application is moved.
     private void createAotCaches() throws IOException, InterruptedException {
         var jarOptions = List.of("-jar", appFolder.resolve("ironwright.jar").toString());
         var checkJvmOptions =
@@ -303,8 +305,8 @@ public final class Build {
         Files.writeString(appFolder.resolve("ironwright.place"), appFolder + "\n");
     }
 
-    /// Waits for a training run, and deletes its ahead-of-time cache if the run fails or times
-    /// out.
+    /// Waits for the process that creates an ahead-of-time cache, and deletes the cache file
+    /// if that process fails or times out.
     private void awaitTraining(String cacheFileName, Process trainingProcess)
             throws IOException, InterruptedException {
         if (!trainingProcess.waitFor(TRAINING_TIMEOUT_MINUTES, TimeUnit.MINUTES)

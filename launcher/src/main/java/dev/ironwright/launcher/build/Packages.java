@@ -144,8 +144,9 @@ public final class Packages {
         saveCommandOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
     }
 
-    /// Adds the files with which an installation creates its start-up caches. A cache is valid
-    /// only for one build in one folder, so it cannot be shipped.
+    /// Adds to the package the scripts and sample model that create the JVM's ahead-of-time
+    /// caches after installation. The caches themselves cannot be shipped, because each is
+    /// valid only for one build in one folder.
     private void stageCacheTraining() throws IOException {
         for (var script : List.of("find-cache.sh", "train-cache.sh", "train-cache.ps1")) {
             copyRecursively(

@@ -72,9 +72,8 @@ public record ProcessEnvironment(
     }
 
     /// Returns true if the stream is connected to a terminal. Reads `/proc` on Linux, because
-    /// `System.console()` cannot test a single stream.
-    ///
-    /// Unlike JDK 22 to 24, JDK 25 returns a null console if there is no terminal.
+    /// `System.console()` cannot test a single stream. Elsewhere, falls back to
+    /// `System.console()`, which in JDK 25 is null if there is no terminal.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal(StandardStream stream) {
         var descriptorLink = Path.of("/proc/self/fd/" + stream.fileDescriptor);

@@ -89,9 +89,9 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                 level.usesHiddenClaims() || missedBugs.isEmpty() ? List.of() : detailLines);
     }
 
-    /// Checks the model with each of the level's sets of bounds in turn, until some claim
-    /// fails. Returns the names of the claims that failed in that check, or an empty list if
-    /// every check passes.
+    /// Checks the model once for each set of bounds that this level of the lab assignment
+    /// specifies, until a claim fails. Returns the names of the claims that failed in that
+    /// check, or an empty list if every check passes.
     private List<String> failingClaims(LabLevel level, Loaded model) {
         return level.boundConfigurations().stream()
                 .map(bounds ->
@@ -102,8 +102,9 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                 .orElse(List.of());
     }
 
-    /// Model-checks the student's claims with the given bounds. Deadlock detection is off, so
-    /// that a bug counts as detected only if one of those claims fails.
+    /// Checks the student's claims against the model with the given bounds. Deadlock detection
+    /// is off, so that the student gets credit for finding a seeded bug only if one of the
+    /// claims fails.
     private LivenessReport checkClaims(LabLevel level, Map<String, String> bounds, Loaded model) {
         return new ModelCheck(
                         instantiate(level, bounds, model),

@@ -117,7 +117,9 @@ public record CourseLab(
         }
     }
 
-    /// Students receive the public levels, so these must not depend on a hidden rule check.
+    /// Throws if a level of the lab that students can see uses a check that is declared in the
+    /// instructor's hidden sources. Students do not receive those sources, so they could not
+    /// run that level.
     private void requireHiddenRulesInHiddenLevel(LabLevel level) {
         if (level.usesHiddenClaims() || !(level.task() instanceof StudentTask.ModelTask task)) {
             return;

@@ -101,7 +101,8 @@ record GradedModel(
                 && error.kind() == Mistake.Kind.STEP_HANGS;
     }
 
-    /// Searches each of the level's configurations exhaustively, up to the first that fails.
+    /// Model-checks the submission with each set of bounds that this level of the lab
+    /// specifies, and returns the result. Stops at the first check that fails.
     private LevelCheckResult searchConfigurations(LabLevel level, Plan searchPlan) {
         int configurationCount = level.boundConfigurations().size();
         for (var bounds : level.boundConfigurations()) {

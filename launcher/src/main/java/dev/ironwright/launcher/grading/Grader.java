@@ -148,8 +148,8 @@ public final class Grader {
                         .formatted(exitCode);
     }
 
-    /// Sends the request to the grading process. Its standard input stays open, so that it can
-    /// detect the exit of this process.
+    /// Sends the submission to the child process that grades it. The child's standard input is
+    /// left open, so that the child can detect when this process exits.
     private void sendRequest(Process process, Submission submission) {
         var request =
                 new GradingRequest(

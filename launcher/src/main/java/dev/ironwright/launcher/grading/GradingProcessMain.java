@@ -48,8 +48,8 @@ public final class GradingProcessMain {
         Runtime.getRuntime().halt(0);
     }
 
-    /// Halts this JVM when the parent process exits. The parent writes nothing after the
-    /// request, so the read returns only when the pipe closes.
+    /// Blocks until the parent process exits, and then halts this JVM. The parent sends no
+    /// further input, so reading `parentInput` returns only when the pipe closes.
     private static void haltWhenParentExits(BufferedReader parentInput) {
         try {
             var _ = parentInput.read();

@@ -100,8 +100,9 @@ final class LabJsonParser {
                 optionalStringMap(levelObject, "hints"));
     }
 
-    /// Reads the `bounds` field of a lab level. Its value is either one JSON object or a list
-    /// of objects.
+    /// Returns the sets of model parameters with which one level of a lab assignment is
+    /// checked. They are read from the level's `bounds` field, which is either one JSON object
+    /// or an array of objects.
     private List<Map<String, String>> parseBoundConfigurations(JsonObject levelObject) {
         if (!(levelObject.get("bounds") instanceof JsonArray boundsArray)) {
             return List.of(optionalStringMap(levelObject, "bounds"));
@@ -166,7 +167,8 @@ final class LabJsonParser {
         return parent.has(key) ? readPositiveInt(parent, key, Integer.MAX_VALUE) : defaultValue;
     }
 
-    /// Reads the name of a level's scenario, which must be one of the submitted files.
+    /// Reads the name of a scenario file from the JSON field `key`. The name must be one of
+    /// the files that students are required to submit.
     private String readScenarioFileName(JsonObject levelObject, String key) {
         var name = readString(levelObject, key);
         if (!FileNames.hasExtension(name, ".scenario") || !requiredFileNames().contains(name)) {

@@ -127,9 +127,10 @@ final class LmsExportReader {
                 .map(ownerName -> requiredFiles.size() == 1 ? topLevelName : ownerName);
     }
 
-    /// Returns true if a group of uploads actually comes from several students. For example,
-    /// `cs_101_7_anna.java` and `cs_101_8_ben.java` look like Canvas's names for two files of
-    /// one student. Merging them would leave one student without a grade.
+    /// Returns true if uploads that were grouped as one student's actually come from several
+    /// students. For example, `cs_101_7_anna.java` and `cs_101_8_ben.java` are grouped because
+    /// they match the Canvas platform's naming pattern for two files of one student. Merging
+    /// them would leave one student without a grade.
     private boolean isFromSeveralStudents(List<Upload> uploadGroup) {
         if (LmsExportFileName.parse(topLevelNameOf(uploadGroup.getFirst()))
                 .filter(LmsExportFileName::isFromCanvas)

@@ -116,8 +116,9 @@ public final class PublicLab {
         return JsonParser.parseString(Spaces.normalizeOutsideQuotes(text)).getAsJsonObject();
     }
 
-    /// Removes references to instructor-only files from a level's JSON definition. Returns
-    /// true if the level can still be graded without those files.
+    /// Removes references to instructor-only files from `levelJson`, which defines one graded
+    /// part of a lab assignment. Returns true if that part can still be graded without those
+    /// files.
     private boolean restrictToPublicFiles(LabLevel level, JsonObject levelJson) {
         return switch (level.task()) {
             case StudentTask.ModelTask _ -> true;

@@ -208,7 +208,8 @@ final class RecordedTrial implements Trial {
         };
     }
 
-    /// Builds the inbox as a search does: filtered, without duplicates, and sorted by source.
+    /// Builds the host's inbox in the same way as the model checker. The inbox holds the
+    /// packets that `reader` accepts, without duplicates and sorted by sender.
     @SuppressWarnings("unchecked") // The caller has selected the packets of the reader's type.
     private static <M extends Message> Inbox<M> selectInbox(
             ReadInbox<?, M> reader, HostId host, List<? extends Packet<?>> packets) {

@@ -114,8 +114,8 @@ final class SubmissionGrader {
                 : checkResult.outcome();
     }
 
-    /// Returns the given outcome, and saves it as the outcome of all later levels that need
-    /// the compiled model.
+    /// Returns `outcome`, and also saves it as the result of every later level of the lab that
+    /// needs the student's compiled model.
     private LevelOutcome applyToRemainingLevels(LevelOutcome outcome) {
         outcomeForRemainingLevels =
                 Optional.of(LevelOutcome.of(outcome.verdict(), outcome.message()));

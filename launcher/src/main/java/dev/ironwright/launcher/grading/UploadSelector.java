@@ -102,9 +102,9 @@ final class UploadSelector {
         }
     }
 
-    /// Returns true if an uploaded Java file is an extra file, such as a test, and not the
-    /// required file under another name. Always returns false if the student uploaded only one
-    /// file.
+    /// Returns true if an upload is an extra source file, such as a test, rather than the
+    /// required file under another name. That is assumed if only its extension matches, it
+    /// does not declare the required type, and it is not the student's only upload.
     private boolean isUnrelatedSourceFile(
             RequiredFile requiredFile, NameMatch nameMatch, SubmittedText submittedText) {
         return nameMatch == NameMatch.EXTENSION

@@ -52,7 +52,9 @@ public final class ProgressText implements Progress.Listener {
         }
     }
 
-    /// Returns a forecast of the total number of states, once a search has run for a while.
+    /// Returns the text to append to the progress line that estimates the total number of
+    /// states. Returns an empty string early in the search, or if no useful estimate is
+    /// available.
     private String forecastSuffix(Census searchStatistics) {
         if (searchStatistics.elapsed().compareTo(FORECAST_DELAY) < 0
                 || searchStatistics.symbolic().isPresent()) {

@@ -63,8 +63,8 @@ public final class ReplayText {
         };
     }
 
-    /// Formats, for each liveness proof chain, the stages of the chain that the trace passes
-    /// through.
+    /// Formats the trace's progress through each proof chain of the model. A proof chain is a
+    /// sequence of conditions, each leading to the next, that proves a liveness property.
     private List<String> chainProgressLines(Trace trace) {
         var chainHistories = new ProofChainProgress(instance).historiesAlong(trace.states());
         if (chainHistories.isEmpty()) {

@@ -55,7 +55,8 @@ public final class ScenarioText {
         return lines;
     }
 
-    /// Formats the visible states, each followed by its annotations and injected faults.
+    /// Formats the states of the trace. Each is followed by the scenario's notes, assertions
+    /// and questions about it, and by the faults injected there.
     private List<String> traceLines(ReplayResult replayResult, Trace trace) {
         var execution = ManualExecution.of(instance, trace, replayResult.scenario());
         return new TraceText(style)
@@ -79,8 +80,8 @@ public final class ScenarioText {
                                         .toList());
     }
 
-    /// Lists the steps that follow an unanswered question. The resulting states are omitted,
-    /// because they would reveal the answer.
+    /// Formats the scenario's steps after the first quiz question that is still unanswered.
+    /// The resulting states are omitted, because they would reveal the answer.
     private List<String> hiddenStepLines(ReplayResult replayResult) {
         var lines = new ArrayList<String>();
         int visibleStepCount =

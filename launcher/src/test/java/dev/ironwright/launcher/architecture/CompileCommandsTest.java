@@ -29,8 +29,8 @@ class CompileCommandsTest {
         assertEquals(List.of(), patterns.stream().filter(pattern -> !exists(pattern)).toList());
     }
 
-    /// Returns true if `Class::method` names a declared method, a constructor (`<init>`) or all
-    /// methods (`*`) of an existing class. Name prefixes match nothing.
+    /// Returns true if a pattern of the form `Class::method` names an existing class and one
+    /// of its declared methods. The method name must match exactly, or be `<init>` or `*`.
     private static boolean exists(String pattern) {
         int separator = pattern.indexOf("::");
         var method = pattern.substring(separator + 2);

@@ -23,8 +23,9 @@ class ConfigurationsTest {
         return new LabJsonParser("lab.json", json).levels().getFirst();
     }
 
-    /// Grades a buggy lock that accepts duplicate grants, with the given bounds. The bug shows
-    /// only if the bounds allow more than one transfer.
+    /// Grades a faulty solution of the lock assignment with the given bounds. The solution
+    /// accepts duplicate messages, which causes a violation only if the bounds let the lock
+    /// change hands more than once.
     private static LevelOutcome check(String bounds) throws IOException {
         var lab = Answers.to("lock", 20_000);
         var buggySource = lab.with("turn <= self.turn()", "turn < self.turn()");

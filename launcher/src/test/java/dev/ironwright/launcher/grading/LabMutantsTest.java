@@ -50,8 +50,9 @@ class LabMutantsTest {
         assertEquals(String.join("\n\n", recordedSurvivors(name)), String.join("\n\n", survivors));
     }
 
-    /// Returns true if the mutant passes every level of the lab. Grading stops at the first
-    /// failed level. A mutant that does not compile fails the test.
+    /// Grades a mutant of a lab assignment's solution, and returns true if it passes every
+    /// model-checking level. Grading stops at the first failed level. A mutant that does not
+    /// compile fails the test.
     private static boolean getsFullMarks(Answers lab, Mutant mutant) {
         var source =
                 mutant.sources().stream().filter(it -> it.name().equals(lab.file())).findFirst();

@@ -74,7 +74,9 @@ class RuleGraderTest {
 
     @TempDir private Path folder;
 
-    /// Returns a file with one action, which returns the given expression below the limit.
+    /// Returns the source of a student submission with one action for a counter model. The
+    /// action is disabled once the counter reaches its limit, and otherwise returns the
+    /// expression `outcome`.
     private static String submission(String actionName, String outcome) {
         return """
         import dev.ironwright.protocols.*;

@@ -165,7 +165,8 @@ class ExpectedJsonTest {
         return out.toString(UTF_8).strip();
     }
 
-    /// Compares a JSON object with a file that has one line for each top-level key.
+    /// Asserts that the JSON object in `output` matches the named file of expected output,
+    /// which has one line for each top-level key.
     private void assertMatchesFile(String name, String output) throws IOException {
         var json = JsonParser.parseString(output).getAsJsonObject();
         assertEquals(json.toString(), output, "expected compact JSON without duplicate keys");

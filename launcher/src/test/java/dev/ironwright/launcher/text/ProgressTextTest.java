@@ -26,8 +26,8 @@ class ProgressTextTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final AtomicLong clock = new AtomicLong();
 
-    /// Returns the progress lines of a search that completes one level per second, with the
-    /// given cumulative state counts.
+    /// Returns the progress lines printed for a simulated breadth-first search that advances
+    /// one depth per second. `totals` holds the cumulative number of states at each depth.
     private List<String> progressLines(long... totals) {
         var stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var environment =

@@ -61,8 +61,8 @@ class KilledServersTest {
             return IntStream.range(0, CLIENTS).mapToObj(writer -> write(writer, 1)).toList();
         }
 
-        /// Writes consecutive numbers to the writer's key until the test stops it, and returns
-        /// the last number written.
+        /// Repeatedly writes to the key of client `writer`, with values that count up from
+        /// `number`, until the test ends. The future completes with the last value written.
         private CompletableFuture<Integer> write(int writer, int number) {
             return ask(service.put("k" + writer, "" + number))
                     .thenCompose(before -> {
@@ -180,9 +180,10 @@ class KilledServersTest {
         assertRestartedServerCatchesUp(110, 900_000);
     }
 
-    /// Checks that a restarted server catches up by state transfer.
+    /// Checks that a server that was down during many writes catches up by state transfer
+    /// after its restart.
     ///
-    /// @param size the length of each value, in characters
+    /// @param size the length of each written value, in characters
     private void assertRestartedServerCatchesUp(int values, int size) throws Exception {
         var service = Service.IRON_RSL;
         try (var servers = start(service, 2000);

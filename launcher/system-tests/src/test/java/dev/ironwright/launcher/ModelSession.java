@@ -124,8 +124,9 @@ final class ModelSession {
                 .toArray(String[]::new);
     }
 
-    /// Opens the model and searches it with the window's view models, because JavaFX starts only
-    /// once in a process. Reports the verdict, or any notices, as a command would.
+    /// Opens and checks the model through the GUI's view models, and returns the verdict or
+    /// any error notices in the form of a command's result. No window is opened, because
+    /// JavaFX can start only once in a process.
     private Run searchInWindow() {
         var notices = new NoticesViewModel();
         var threads = new Threads(Runnable::run, Runnable::run, notices::reportError);

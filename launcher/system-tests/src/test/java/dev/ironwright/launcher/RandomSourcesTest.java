@@ -202,14 +202,17 @@ class RandomSourcesTest {
         totals.add("states", Math.toIntExact(expected.distinct()));
     }
 
-    /// Omits the state count if a counterexample ended the search, because it depends on the order.
+    /// Returns the parts of a search result that two correct searches must agree on. The state
+    /// count is omitted if a counterexample ended the search, because it then depends on the
+    /// exploration order.
     private static List<?> verdictOf(Findings findings) {
         return findings.length().isPresent()
                 ? List.of(findings.verdict(), findings.property(), findings.length())
                 : List.of(findings.verdict(), findings.unreached(), findings.distinct());
     }
 
-    /// Compares all transitions, including those after a violation.
+    /// Asserts that the generated code behaves like the model on every reachable transition.
+    /// Claims are disabled, so that transitions after a violation are compared too.
     private void assertGeneratedCodeAgrees(Loaded loaded, Instance instance) {
         var unclaimed = instance.claiming(List.of());
         var cells = check(unclaimed, PLAN.withDeadlock(false).withAllCells()).cells();
@@ -226,7 +229,8 @@ class RandomSourcesTest {
         return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
     }
 
-    /// Compiles the texts with plain `javac`, each in its own package, and explores them.
+    /// Compiles each model source with standard `javac`, bypassing the model loader, and
+    /// explores its state space. Returns one result for each source.
     private List<Findings> explorePlainJava(List<String> texts)
             throws IOException, ClassNotFoundException {
         var classes = Files.createTempDirectory(folder, "batch");

@@ -345,7 +345,8 @@ class SamplesGenerationTest {
         return actions.stream().map(ActionType::name).sorted().toList();
     }
 
-    /// Returns the actions that are enabled in at least one explored transition.
+    /// Returns the sorted names of the actions that are enabled in at least one explored
+    /// state.
     private static List<String> enabledActions(Report report) {
         return StreamSupport.stream(report.cells().spliterator(), false)
                 .filter(cell -> !(cell.outcome() instanceof Outcome.Skip<?>))

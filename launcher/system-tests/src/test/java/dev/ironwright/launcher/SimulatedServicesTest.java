@@ -52,7 +52,8 @@ class SimulatedServicesTest {
 
     private static final Map<Service, HostCode> CODES = new EnumMap<>(Service.class);
 
-    /// Returns a client's request: every third one reads, and the others write a unique value.
+    /// Returns the request with the given sequence number for a client. Every third request is
+    /// a read, and the others write a unique value.
     private static String request(Service service, int client, int number) {
         var key = "k" + number % 2;
         return (client + number) % 3 == 0

@@ -122,7 +122,8 @@ public final class Benchmark {
         }
     }
 
-    /// Waits for one response per client, so that connection setup is not measured.
+    /// Sends one request from each client and waits for all responses, so that the benchmark
+    /// does not measure connection setup.
     private void connectAllClients() throws InterruptedException, TimeoutException {
         var responseFutures = new CompletableFuture<?>[clients.size()];
         Arrays.setAll(responseFutures, i -> clients.get(i).ask(workload.next(random)));

@@ -102,8 +102,9 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                 lostServers);
     }
 
-    /// Returns whether a lost server can be rebuilt from the other servers. That is impossible
-    /// with exactly-once client sessions, because each session is stored on only one server.
+    /// Returns whether the server's state can be rebuilt from the other servers if it is lost.
+    /// This requires a replicated protocol that tolerates duplicate requests. Otherwise each
+    /// server keeps client sessions to detect duplicates, and these are stored nowhere else.
     private boolean isReplicated(HostName server) {
         return hostCode.toleratesDuplicates()
                 && hostSetup(server).start().replicaView().isPresent();

@@ -200,7 +200,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 : requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis);
     }
 
-    /// Delivers packets and runs actions. Returns true if the host has more to do.
+    /// Delivers received packets to the host, and runs its enabled actions. Returns true if
+    /// the host has more work to do.
     private boolean deliverAndAct() {
         long sentCountBefore = host.sentMessageCount;
         int replyCountBefore = host.pendingReplyCount();
@@ -272,8 +273,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         options.reports().accept(message);
     }
 
-    /// Handles peers whose send queue is full. Drops queued messages if the protocol tolerates
-    /// loss, and pauses this host otherwise.
+    /// Applies the size limit of each peer's outgoing queue. If a queue is full, drops queued
+    /// messages if the protocol tolerates message loss, and pauses this host otherwise.
     private void limitBacklogs() {
         boolean wasPaused = isPaused;
         isPaused = false;
@@ -296,9 +297,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Returns whether to accept messages from a peer. A host that is paused by a full send
-    /// queue rejects them only if some queue exceeds twice its limit and the queue for this
-    /// peer is not full.
+    /// Returns whether to accept incoming messages from a peer. A host that is not paused
+    /// always accepts them. A paused host accepts them if its outgoing queue to that peer is
+    /// full, or if none of its outgoing queues exceeds twice the size limit.
     private boolean acceptsMessagesFrom(ReliablePeerLink senderLink) {
         return !isPaused
                 || senderLink.backlog().exceedsLimit(1)
@@ -349,8 +350,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Does nothing while a journal write is in progress. Otherwise sends the frames that were
-    /// waiting for that write, and starts writing the pending snapshot, if any.
+    /// If no journal write is still in progress, sends the outgoing messages that were held
+    /// back until the journal was durable. Then starts writing the pending snapshot, if any.
     private void finishWriteIfDone() throws IOException {
         var writeFuture = pendingWrite;
         if (writeFuture != null) {

@@ -84,8 +84,8 @@ public final class StateText {
         }
     }
 
-    /// Returns whether the record overrides `toString`. The implicit method is final, while a
-    /// custom one rarely is.
+    /// Returns whether the record declares its own `toString`. A final `toString` is assumed
+    /// to be the compiler-generated one.
     private static boolean hasCustomToString(Record value) {
         try {
             return !Modifier.isFinal(value.getClass().getMethod("toString").getModifiers());

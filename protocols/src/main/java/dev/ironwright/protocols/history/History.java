@@ -162,8 +162,8 @@ public record History(List<Client> clients) {
                                 == clients.get(otherClientIndex).done.size());
     }
 
-    /// Returns true if no other client invoked an operation after this client's last operation
-    /// returned.
+    /// Returns true if no other client invoked an operation after the last completed operation
+    /// of the client at `clientIndex` had returned.
     private boolean hasNoLaterInvocation(int clientIndex) {
         int completedCount = clients.get(clientIndex).done.size();
         return IntStream.range(0, clients.size())

@@ -59,8 +59,10 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return find(parameter).orElseThrow(() -> noDomainError(ownerClass, parameter));
     }
 
-    /// Returns true if the shared variable is an enum of this type, and the action or claim has no
-    /// other access to it. Its parameter would silently range over all constants.
+    /// Returns true if a parameter of type `type` in the action or claim `owner` was probably
+    /// meant to read the model's shared state. That is the case if the shared state is an enum
+    /// of that type and `owner` has no other access to it. The parameter would instead range
+    /// over all of the enum's constants.
     private boolean isMistakenForSharedVariable(Class<?> owner, Class<?> type) {
         if (!type.isEnum() || setup.shared().stream().noneMatch(type::isInstance)) {
             return false;
@@ -80,8 +82,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return boundsMethodsNamed(name).findFirst().map(this::invokeOnBounds);
     }
 
-    /// Returns the no-argument methods with this name: first those of the bounds record, then
-    /// those of its nested parameters record.
+    /// Returns the no-argument methods with this name in the record that holds the model's
+    /// bounds. They are followed by those in the record of protocol parameters that the bounds
+    /// contain, if any.
     private Stream<Method> boundsMethodsNamed(String name) {
         return Stream.concat(Stream.of(bounds), BoundsType.parametersOf(bounds).stream())
                 .flatMap(boundsRecord ->
@@ -195,9 +198,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 .orElse(hosts);
     }
 
-    /// Returns the error for an action or claim that wrongly declares the shared-variables
-    /// type as a parameter. Actions may never do so. Claims may do so only if some action
-    /// uses those variables.
+    /// Returns the error for an action or claim that wrongly has a parameter of `sharedType`,
+    /// the type of the model's shared state. An action may never have one. A claim may have
+    /// one only if some action uses the shared state.
     private static MistakeException misusedSharedVariables(
             Class<?> owner, Parameter parameter, Class<?> sharedType) {
         var type = sharedType.getSimpleName();

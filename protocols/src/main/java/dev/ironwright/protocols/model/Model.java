@@ -182,8 +182,8 @@ public record Model(
                         Stream.concat(Stream.of(memberType), nestedClasses(memberType)));
     }
 
-    /// Maps the state type of each specification to the refinement claim that computes that
-    /// state.
+    /// Returns a map from the state class of each abstract specification to the claim that the
+    /// model refines that specification.
     private static Map<Class<?>, ClaimType> refinementsBySpecState(
             List<Class<?>> memberTypes, ClaimType.ModelTypes modelTypes) {
         var refinements = new LinkedHashMap<Class<?>, ClaimType>();

@@ -97,8 +97,8 @@ record ModelValidator(Setup setup) {
         }
     }
 
-    /// Rejects a maximum clock skew of 0 if there are several hosts. Clocks tick one at a
-    /// time, so no clock could ever advance.
+    /// Rejects a maximum clock skew of 0 if there are several hosts. A step advances only one
+    /// host's clock, so no clock could advance without exceeding that skew.
     private void checkClocks(Model model, Faults.Clocks clocks) {
         int hostCount = setup.roles().stream().mapToInt(Setup.Role::hosts).sum();
         if (clocks.skew() == 0 && clocks.last() > 0 && hostCount > 1) {
@@ -214,8 +214,9 @@ record ModelValidator(Setup setup) {
                         + " subtype. Declare shared or ghost variables in the setup.");
     }
 
-    /// Returns the state type that a claim's parameter refers to if the model's setup does not
-    /// declare that type, and empty otherwise.
+    /// Returns the state type that a claim's parameter `component` refers to, if that type is
+    /// missing from the model's setup. Returns empty if the type is declared or the parameter
+    /// refers to none.
     private Optional<Class<?>> findUndeclaredType(Component component) {
         return switch (component) {
             case Component.Hosts(var stateClass) ->

@@ -184,8 +184,9 @@ public final class StepRunner {
                 .findFirst();
     }
 
-    /// Instantiates a step constraint with the values of a step. Returns empty if the
-    /// constraint does not apply to the step.
+    /// Creates an instance of a constraint record, taking its component values from the given
+    /// step. Returns empty if the step has no value for some component, in which case the
+    /// constraint does not apply.
     private Optional<StepConstraint> instantiateConstraint(
             StepLimit constraintType, CandidateStep step) {
         var componentValues = new Object[constraintType.components().size()];

@@ -234,8 +234,9 @@ public final class SearchFormViewModel {
         return allFlags;
     }
 
-    /// Instantiates a model with the form's bounds. Like the command line, it rejects symmetry
-    /// reduction for a model that declares no symmetry.
+    /// Instantiates the model with the bounds and network type that the user has entered.
+    /// Throws an `IllegalArgumentException` if symmetry reduction is switched on but the model
+    /// declares no symmetry.
     private Instance instantiate(Model model) {
         var instance =
                 model.within(

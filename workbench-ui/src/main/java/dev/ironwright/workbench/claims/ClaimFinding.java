@@ -188,9 +188,9 @@ public record ClaimFinding(
         };
     }
 
-    /// Returns the result for a claim after a complete search found no violation. The result
-    /// is "vacuous" if the claim was never evaluated, or has premises that were all always
-    /// false. Otherwise it is "holds".
+    /// Returns the result for a claim that an exhaustive search did not violate. The result is
+    /// "vacuous" if the claim was never evaluated, or if it has premises and none of them was
+    /// ever true. Otherwise it is "holds".
     private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, SearchEvidence evidence) {
         var vacuousPremises = vacuousPremises(coverage);
         if (coverage.tuples() == 0) {

@@ -53,7 +53,7 @@ final class ServersView extends VBox {
     }
 
     /// Selects the server that executed the given step. Does nothing while the sequence
-    /// diagram is following the running cluster.
+    /// diagram is being updated live from the running cluster.
     private void selectActingServer(Number stepIndex) {
         var steps = viewModel.stepsViewModel().traceViewModel().stepRowsProperty().get();
         if (!viewModel.stepsViewModel().liveUpdatesProperty().get()

@@ -227,7 +227,8 @@ public final class StepsViewModel {
         }
     }
 
-    /// Draws the most recent steps, or the steps that led to a failure if there is one.
+    /// Shows the running cluster's most recent steps in the sequence diagram. If checking the
+    /// steps against the model has failed, shows the steps that led to the failure instead.
     private void drawLatestSteps(ConformanceProgress progress) {
         var recentSteps =
                 progress.failure()

@@ -130,8 +130,9 @@ public final class Panes {
                 () -> runAfterLayout(splitPane, () -> widthCallback.accept(splitPane.getWidth())));
     }
 
-    /// Calls the callback with the split pane's width once the pane is shown and laid out.
-    /// Callers set divider positions then, because the first layout overwrites earlier ones.
+    /// Passes the split pane's width to the callback once the pane has been shown and laid
+    /// out. Divider positions must be set at that point, because the first layout overwrites
+    /// any that were set earlier.
     private static void runWhenSized(SplitPane splitPane, DoubleConsumer widthCallback) {
         if (splitPane.getWidth() > MAX_WIDTH_BEFORE_SHOWN) {
             runAfterInitialLayout(splitPane, widthCallback);

@@ -135,8 +135,8 @@ public final class TextSelection extends Pane {
         }
     }
 
-    /// Returns the selected text. Pieces on the same screen line are joined by a space, and
-    /// others by a line break.
+    /// Returns the selected text, which may span several text nodes. Texts on the same screen
+    /// line are joined by a space, and others by a line break.
     private String selectedText() {
         var text = new StringBuilder();
         Bounds previousBounds = null;

@@ -99,8 +99,9 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
         return row;
     }
 
-    /// Returns the node's row, with a message below it for each branch that was dropped
-    /// because it could not be replayed after the model changed.
+    /// Returns `row` with a message below it for each of the node's discarded branches. A
+    /// branch of the exploration tree is discarded if its steps can no longer be replayed
+    /// after the model was edited.
     private static Node withDroppedBranches(HBox row, ExplorationNode node) {
         if (node.droppedBranchMessages().isEmpty()) {
             return row;

@@ -177,7 +177,9 @@ final class ExplorationTreeView extends VBox {
                 .ifPresent(this::expandAndScrollTo);
     }
 
-    /// Creates tree items. Commands start collapsed, and known rows keep their expansion.
+    /// Recursively creates a tree item for each outline. A row that was shown before keeps its
+    /// expanded or collapsed state. A new row starts expanded, unless it groups the steps of
+    /// one user command.
     private List<TreeItem<VisitedRow>> createItems(
             List<VisitedOutline> outlines,
             Map<VisitedRow, TreeItem<VisitedRow>> previousItemsByRow) {
@@ -196,8 +198,8 @@ final class ExplorationTreeView extends VBox {
         return treeItems;
     }
 
-    /// Returns the item that represents a node: the selected one if it does, and otherwise
-    /// preferably one that needs no command to be expanded.
+    /// Returns a tree item that shows `node`, which may appear in several rows. Prefers the
+    /// selected row, and then a row that is not inside a collapsed group of steps.
     private Optional<TreeItem<VisitedRow>> findItemOf(
             ExplorationNode node, Optional<VisitedRow> selectedRow) {
         return selectedRow

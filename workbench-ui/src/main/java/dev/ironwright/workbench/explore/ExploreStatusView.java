@@ -261,7 +261,8 @@ final class ExploreStatusView extends VBox {
         return (HBox) statusRows.getLast();
     }
 
-    /// Returns the scenario's title and description, which are shown in its initial state.
+    /// Returns the scenario's title and description as one text, to be displayed while the
+    /// initial state is selected.
     private String scenarioIntroduction() {
         var title = viewModel.scenario().titleProperty().get();
         var description = viewModel.scenario().descriptionProperty().get().replaceAll("\\s+", " ");

@@ -118,7 +118,8 @@ public final class ExploreView extends StackPane {
         updateVisibility.run();
     }
 
-    /// Places the panes that both modes show, and moves them when the mode changes.
+    /// Lays out the panes that appear both in presentation mode and in normal mode, and
+    /// rearranges them whenever the mode changes.
     private void arrangePanesByMode(ObservableValue<Palette> palette, ExploreContext context) {
         var statusView =
                 new ExploreStatusView(
@@ -159,7 +160,8 @@ public final class ExploreView extends StackPane {
         return viewModel.presentationModeProperty().get();
     }
 
-    /// In presentation mode, focuses the answer field at a question, and otherwise the hosts.
+    /// In presentation mode, moves the keyboard focus to the answer field if a quiz question
+    /// is being asked, and otherwise to the view of the hosts.
     private void focusSlide() {
         if (isPresenting() && presentation.slideProperty().get().askedQuestion().isPresent()) {
             presentedQuestionPane.focusField();
@@ -184,7 +186,9 @@ public final class ExploreView extends StackPane {
         updateLayout();
     }
 
-    /// Shows an open quiz question in place of the action list.
+    /// Shows the current quiz question in the side pane, or the list of actions if there is no
+    /// question. Also updates the focus, and positions the dividers when the view is first
+    /// shown.
     private void updateLayout() {
         boolean showsQuestion = viewModel.scenario().questions().currentQuestion().isPresent();
         var sidePanes = List.<Node>of(showsQuestion ? questionPane : actionListView);

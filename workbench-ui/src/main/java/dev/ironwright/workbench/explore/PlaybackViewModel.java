@@ -142,8 +142,9 @@ public final class PlaybackViewModel {
                                 List.of()));
     }
 
-    /// Lets a scheduler choose and take steps in the background. First waits until the enabled
-    /// steps of the current state have been computed.
+    /// Runs a scheduler in the background, which advances the model by choosing among its
+    /// enabled steps automatically. The scheduler starts once the enabled steps of the current
+    /// state have been computed.
     private void runScheduler(
             Function<AvailableSteps, StepScheduler> schedulerFactory,
             Consumer<StepScheduler.RunResult> onFinished) {

@@ -26,7 +26,9 @@ record PresentationKeys(PresentationViewModel presentation) implements EventHand
         event.consume();
     }
 
-    /// Returns true for the keys that press a focused button or edit a partly typed answer.
+    /// Returns true if the focused control needs this key, so that it must not act as a
+    /// presentation shortcut. Buttons need Space. A text field needs Left, Right, Home and
+    /// Space, unless it is empty or all its text is selected.
     private static boolean isNeededByTarget(KeyEvent event) {
         return switch (event.getTarget()) {
             case TextInputControl field ->

@@ -103,7 +103,11 @@ final class PresentationViewModel {
         }
     }
 
-    /// @param questionIndex an index of [#upcomingQuestions], or -1 for the state before them
+    /// Shows one of the quiz questions about the next state, together with the answers to the
+    /// preceding ones.
+    ///
+    /// @param questionIndex an index into [#upcomingQuestions], or -1 to show only the current
+    /// state
     private void showQuestion(int questionIndex) {
         if (questionIndex < 0) {
             showCurrentState();
@@ -116,7 +120,8 @@ final class PresentationViewModel {
         }
     }
 
-    /// A question about the initial state is asked at once, because there is no state before it.
+    /// Shows the current state with the answers to the quiz questions about it. If no state is
+    /// visible yet, shows the question about the initial state instead.
     private void showCurrentState() {
         slide.set(
                 currentNode()
@@ -128,14 +133,17 @@ final class PresentationViewModel {
                                         List.of())));
     }
 
-    /// Returns the questions about the next state.
+    /// Returns the quiz questions about the state that follows the current one in the
+    /// scenario.
     private List<QuizQuestion> upcomingQuestions() {
         return currentNode()
                 .map(node -> questionsAbout(node.depth() + 1, node.lastVisitedChild().orElse(node)))
                 .orElse(List.of());
     }
 
-    /// Returns the questions about a state, provided that `pathNode` is on the scenario's path.
+    /// Returns the quiz questions about the scenario's state after `stepCount` steps. Returns
+    /// none outside presentation mode, or if the steps that lead to `pathNode` deviate from
+    /// the scenario.
     private List<QuizQuestion> questionsAbout(int stepCount, ExplorationNode pathNode) {
         return quiz.quizReplay().stream()
                 .filter(replay -> isPresenting() && replay.startsWith(pathNode.traceFromRoot()))

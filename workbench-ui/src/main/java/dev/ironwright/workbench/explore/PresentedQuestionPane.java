@@ -79,7 +79,9 @@ final class PresentedQuestionPane extends VBox {
                 });
     }
 
-    /// Names the value that a question asks for, unless its own note does so.
+    /// Returns a suffix for a quiz question's text that names, in parentheses, the value being
+    /// asked for. Returns an empty string if the question has an explanatory note that applies
+    /// to it alone.
     private String subjectSuffix(QuizQuestion question) {
         var questions = quiz.quizReplay().map(it -> it.questions()).orElse(List.of());
         boolean sharesNoteWithNext =

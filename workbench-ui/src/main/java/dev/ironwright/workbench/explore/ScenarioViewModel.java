@@ -294,9 +294,9 @@ public final class ScenarioViewModel {
         return OpenedScenario.replay(scenario, configuredModel, exploredModel);
     }
 
-    /// Displays a scenario that has been replayed. If the replay failed before its first
-    /// state, shows the error instead. If a quiz question precedes the first state, shows only
-    /// that question.
+    /// Displays a scenario that has been replayed. If the replay failed before reaching the
+    /// initial state, shows the error instead. If the initial state is hidden by an unanswered
+    /// quiz question, shows only that question.
     private void showScenario(OpenedScenario openedScenario, Optional<ExplorationTree> loadedTree) {
         var replayResult = openedScenario.replayResult();
         if (replayResult.trace().isEmpty() && replayResult.earlyStop().isPresent()) {

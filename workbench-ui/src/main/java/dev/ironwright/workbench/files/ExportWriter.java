@@ -64,8 +64,9 @@ public final class ExportWriter {
                 callbacks.onFailure());
     }
 
-    /// Returns the files in which writing would destroy someone else's data. These files
-    /// exist, and hold neither the new contents nor the contents that this window last wrote.
+    /// Returns the files that cannot be overwritten without losing data. These are the
+    /// existing files whose contents differ both from the new contents and from what this
+    /// writer last wrote to them.
     private List<Path> findConflictingFiles(Map<Path, byte[]> bytesByFile) throws IOException {
         var contentsOnDisk = new HashMap<Path, byte[]>();
         for (var file : bytesByFile.keySet()) {

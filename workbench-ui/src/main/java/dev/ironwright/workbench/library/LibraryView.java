@@ -136,7 +136,8 @@ public final class LibraryView extends VBox {
         }
     }
 
-    /// Selects the entry that Enter in the search field opens, and returns true if there is one.
+    /// Selects the model that best matches the search text, and scrolls to it. Returns false
+    /// if no model matches.
     private boolean selectBestMatch() {
         var bestMatch = viewModel.bestMatch();
         bestMatch.ifPresent(item -> {

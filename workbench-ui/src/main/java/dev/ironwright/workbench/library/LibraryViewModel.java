@@ -149,8 +149,9 @@ public final class LibraryViewModel {
         return headingItems;
     }
 
-    /// Filters one protocol by the search terms. If the protocol itself matches, all its
-    /// variants are kept; otherwise only the matching ones. Returns empty if nothing matches.
+    /// Returns the protocol's entry with only those of its variants that match the search
+    /// terms, or with all of them if the protocol itself matches. Returns empty if neither the
+    /// protocol nor a variant matches.
     private static Optional<LibraryItem> filterVariants(
             LibraryItem protocol, List<String> searchTerms) {
         if (protocol.matchesAllTerms(searchTerms)) {

@@ -67,8 +67,8 @@ public final class NoticesView extends VBox {
         updateExpiryTimer();
     }
 
-    /// Runs the expiry timer only while a notice can expire, because a running timer keeps
-    /// JavaFX busy.
+    /// Starts the timer that removes expired notifications, or stops it if none can currently
+    /// expire. A running timer would keep JavaFX busy.
     private void updateExpiryTimer() {
         if (!viewModel.expiryPausedProperty().get()
                 && viewModel.notices().stream()

@@ -86,7 +86,9 @@ public final class BannerViewModel {
         };
     }
 
-    /// Adds the state from which a search started, unless it started from the initial states.
+    /// Returns the result banner with a sentence added that names the state from which the
+    /// search started. Returns the banner unchanged if the search started from the model's
+    /// initial states.
     private static Banner withStartingPoint(ConfiguredModel configuredModel, Banner resultBanner) {
         return configuredModel
                 .prefixTrace()

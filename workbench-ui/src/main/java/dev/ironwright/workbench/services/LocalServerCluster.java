@@ -189,8 +189,8 @@ final class LocalServerCluster implements ServerCluster {
         }
     }
 
-    /// Sends a client's next request. Waits first if the conformance checker has fallen behind
-    /// the servers, because their unchecked logs could otherwise fill the disk.
+    /// Sends the load generator's next request. Postpones it while checking the servers' logs
+    /// against the model lags behind, because unchecked logs could otherwise fill the disk.
     private void sendWhenCaughtUp() {
         if (logFollower.isLagging()) {
             CompletableFuture.delayedExecutor(BACKOFF_MILLIS, TimeUnit.MILLISECONDS)

@@ -96,7 +96,8 @@ final class StepLogFollower implements AutoCloseable {
         failure = Optional.of(e);
     }
 
-    /// Checks the next batch of logged steps. Returns false after a mismatch or violation.
+    /// Checks the next batch of steps in the servers' logs against the model. Returns true
+    /// unless a step has deviated from the model or violated a claim.
     private synchronized boolean checkNextBatch() throws IOException {
         if (replaySession.isEmpty()) {
             replaySession = openSession();

@@ -291,9 +291,9 @@ public final class SourceViewModel {
                 });
     }
 
-    /// Continues after an attempt to save. If the files were written, runs the callback. If a
-    /// file had changed on disk, shows the conflict to the user, or saves again if there is no
-    /// conflict.
+    /// Runs `onWritten` if the files were saved. Otherwise the save was prevented by a change
+    /// on disk: if that change conflicts with the user's edits, shows the conflict, and if
+    /// not, retries the save.
     private void continueOrRetrySave(boolean wasWritten, Runnable onWritten) {
         if (wasWritten) {
             onWritten.run();

@@ -138,8 +138,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         applyFolding();
     }
 
-    /// Collapses repeated steps in the second trace of a comparison to match the first trace,
-    /// up to the step where the two diverge.
+    /// When two traces are compared, collapses the same groups of repeated steps in the second
+    /// trace as in the first. Only groups that end before the traces diverge are collapsed.
     private void collapseRunsInComparison() {
         comparisonViewModel.collapseRepetitions(
                 stepFolding.collapsedRuns().stream()

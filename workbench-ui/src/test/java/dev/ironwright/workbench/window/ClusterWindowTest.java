@@ -91,8 +91,9 @@ class ClusterWindowTest {
         return rows.stream().anyMatch(row -> row.messageDetail().contains("MessageReply"));
     }
 
-    /// Clicks a step to freeze the diagram, hides its action, and explores from the selected
-    /// step.
+    /// Clicks a step in the live sequence diagram, which stops its updates, and hides all
+    /// steps of that step's action. Then starts manual exploration from the step that is
+    /// selected.
     private static void exploreFromSelectedStep(OpenWindow window) {
         var steps = window.model().cluster().stepsViewModel();
         window.click("#cluster-sequence");

@@ -170,8 +170,9 @@ class EditorWindowTest {
         return found.toString();
     }
 
-    /// Places the caret just after the first occurrence of the text `after`. If `following` is
-    /// not empty, searches on for that text, and places the caret after its first character.
+    /// Places the caret just after the first occurrence of `after` in the editor. If
+    /// `following` is not empty, instead places it after the first character of the next
+    /// occurrence of `following` from there.
     private static void moveCaret(OpenWindow window, String after, String following) {
         Fx.run(() -> {
             var area = (CodeArea) window.node(EDITOR);

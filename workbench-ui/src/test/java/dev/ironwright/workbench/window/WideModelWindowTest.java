@@ -120,7 +120,8 @@ class WideModelWindowTest {
                 () -> node + " sticks out of " + container);
     }
 
-    /// Returns the texts as they are drawn, after any shortening.
+    /// Returns the displayed texts of the controls that match the CSS selector, including any
+    /// truncation with an ellipsis.
     private static List<String> drawnTexts(OpenWindow window, String selector) {
         return Fx.call(() ->
                 window.all(selector + " .text").stream().map(it -> ((Text) it).getText()).toList());

@@ -222,7 +222,8 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         }
     }
 
-    /// Expands the rest of the level. Returns false if a limit or a model error stops it.
+    /// Expands the remaining states at the current depth. Returns true if all were expanded,
+    /// and false if a search limit or an error in the model stopped the search.
     private boolean finishLevel(WorkerPool pool) {
         while (!frontier.isExhausted()) {
             enableBitsetsIfUseful();

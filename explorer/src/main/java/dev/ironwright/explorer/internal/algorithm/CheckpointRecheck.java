@@ -240,9 +240,9 @@ final class CheckpointRecheck implements StateSink {
         }
     }
 
-    /// Returns a nonzero hash of a state's key in the visited set, to be added to a checksum.
-    /// The keys themselves are unsuitable: in a search that stores full states, they are not
-    /// random and may be zero.
+    /// Returns a nonzero hash of a state's key, for use in a checksum of the visited states.
+    /// The key is hashed first because it may be zero or poorly distributed when the search
+    /// stores full states instead of fingerprints.
     private static long nonZeroHash(long stateKey) {
         return StableHash.mix(stateKey) | 1;
     }

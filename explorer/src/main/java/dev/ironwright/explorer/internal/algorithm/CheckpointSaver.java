@@ -117,9 +117,9 @@ final class CheckpointSaver implements AutoCloseable {
         return initialStates;
     }
 
-    /// Verifies that a saved block of states still has the same meaning after the interned
-    /// values were restored. Recomputes the fingerprint of the block's first state, and
-    /// compares it with the saved fingerprint.
+    /// Verifies that the value ids in a block of saved states still refer to the same values
+    /// after a checkpoint is restored. Recomputes the fingerprint of the block's first state,
+    /// and throws if it differs from the saved fingerprint.
     private void requireMatchingIds(StateChunk chunk) {
         var state = new int[transitionTables.width()];
         chunk.unpackState(0, state, transitionTables.slots());

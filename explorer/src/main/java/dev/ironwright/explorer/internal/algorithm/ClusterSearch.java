@@ -166,8 +166,8 @@ final class ClusterSearch implements SearchAlgorithm {
                 context.plan().stepTime().toNanos());
     }
 
-    /// Adds the initial states, and restores the search levels of the checkpoint if there is
-    /// one.
+    /// Adds the initial states, and restores the breadth-first levels of the checkpoint if
+    /// there is one. Always returns 0.
     private int initializeLevels() {
         initialStates.addAll(transitionTables.initial(() -> limits.reachedLimit().isEmpty()));
         partitionCount =
@@ -228,7 +228,8 @@ final class ClusterSearch implements SearchAlgorithm {
                 .toList();
     }
 
-    /// Adds the counts and findings of a finished level.
+    /// Adds the state counts of a completed breadth-first level to the totals, and records the
+    /// violations and other findings from that level.
     ///
     /// @param task the task that produced the level
     private void recordFinishedLevel(FinishedLevel finishedLevel, LevelTask task) {

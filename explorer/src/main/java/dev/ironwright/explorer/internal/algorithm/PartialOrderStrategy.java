@@ -125,8 +125,9 @@ final class PartialOrderStrategy {
                 : PartialOrderSupport.whyUnsupported(transitionTables.instance());
     }
 
-    /// Runs the search with partial-order reduction, and repeats it until it discovers no new
-    /// host state or packet. A counterexample from any iteration is valid.
+    /// Runs the search with partial-order reduction and returns its report. The reduction
+    /// depends on the host states and packets known so far, so the search is repeated until it
+    /// discovers no new ones. A counterexample from any of these runs is valid.
     private Report exploreReduced(Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
         var reduction =
                 new PartialOrderReducer(
@@ -185,8 +186,8 @@ final class PartialOrderStrategy {
                                         + " an unreduced search then found the shortest one.")));
     }
 
-    /// Starts without the reduction, and restarts with it if the search is large and would
-    /// benefit.
+    /// Starts a search without partial-order reduction. Restarts it with the reduction if the
+    /// state space turns out to be large and the reduction would shrink it enough.
     private Report exploreAdaptively() {
         var restartableReduction =
                 new RestartableReduction(
@@ -261,9 +262,9 @@ final class PartialOrderStrategy {
         return runAndReport(SearchAlgorithm.of(withRemainingTime(searchPlan)), partialOrderUse);
     }
 
-    /// Returns a task that repeats a finished search with every action result cached, so that
-    /// all results can be listed afterwards. The task does nothing if the finished search
-    /// never bypassed the cache.
+    /// Returns a task that runs a finished search again, this time caching the result of every
+    /// action so that the results can be listed. If the finished search already cached every
+    /// result, the task does nothing.
     private static Runnable newCachingRerunTask(
             SearchContext context, SearchResult finishedSearch) {
         if (!finishedSearch.bypassedTransitionCache()) {
@@ -296,7 +297,8 @@ final class PartialOrderStrategy {
         return new BreadthFirstSearch(withRemainingTime(searchPlan), reduction);
     }
 
-    /// Returns the context of one of the searches, which share the time limit.
+    /// Returns a search context for `searchPlan`, with the time limit reduced by the time that
+    /// earlier searches have used.
     private SearchContext withRemainingTime(Plan searchPlan) {
         return context.withPlan(searchPlan.withTimeSpent(stopwatch.elapsed()));
     }

@@ -188,8 +188,8 @@ public final class SearchResult {
         return cachedViolationVerdicts;
     }
 
-    /// Computes a result that requires replaying a trace. If the replay reveals an impure
-    /// step, records that model error and returns empty.
+    /// Runs a task that replays a trace, and returns its result. If the replay shows that an
+    /// action of the model is not a pure function, records that error and returns empty.
     private <T> Optional<T> tryReplay(Supplier<T> replayTask) {
         try {
             return Optional.of(replayTask.get());
@@ -241,9 +241,9 @@ public final class SearchResult {
                 trace.filter(it -> errorOccurredIn(it.last(), failure.modelError().site())));
     }
 
-    /// Returns true if the state recorded in a model error is part of the global state `lastState`.
-    /// It may not be, because nondeterministic steps are detected late, while an unrelated
-    /// state is being expanded.
+    /// Returns true if the host state or shared state named in an error's location is part of
+    /// `lastState`. The two can be unrelated, because a nondeterministic action may be
+    /// detected only later, while another state is being expanded.
     private static boolean errorOccurredIn(GlobalState lastState, Mistake.Site site) {
         return site.state().stream()
                 .allMatch(stateText ->
@@ -271,9 +271,10 @@ public final class SearchResult {
                 claimMonitor, violation.claimIndex(), simplifyPath(originalPath, requiredOutcome));
     }
 
-    /// Returns a more readable path with the same outcome. If the path is already a shortest
-    /// one, picks a path of equal length with the fewest faults and switches between hosts.
-    /// Otherwise, shrinks the path.
+    /// Returns a more readable path that ends in the same violation or other required outcome.
+    /// If `originalPath` is already a shortest path, chooses one of equal length with the
+    /// fewest faults and the fewest switches between hosts. Otherwise, removes unnecessary
+    /// steps.
     private PathBuilder.StatePath simplifyPath(
             PathBuilder.StatePath originalPath, ExecutionEnd requiredOutcome) {
         return transitionTables
@@ -298,9 +299,9 @@ public final class SearchResult {
         return shrunkPath;
     }
 
-    /// Searches for the simplest path with the same length and outcome as `originalPath`.
-    /// Returns empty if the search grows too large, or if it hits a model error in a step that
-    /// the original, reduced search had skipped.
+    /// Searches for the most readable path with the same length and outcome as `originalPath`.
+    /// Returns empty if this search grows too large or hits an error in the model. Such an
+    /// error can be in a step that state-space reduction skipped in the main search.
     private Optional<PathBuilder.StatePath> findSimplestPath(
             PathBuilder.StatePath originalPath, ExecutionEnd requiredOutcome) {
         try {
@@ -330,9 +331,9 @@ public final class SearchResult {
                 hasHungStep() ? List.of() : UnknownHosts.in(transitionTables));
     }
 
-    /// Returns the verdicts after the first one, for a search that continues past violations.
-    /// These are the other violations, followed by the verdict for the remaining claims unless
-    /// they simply hold.
+    /// Returns all verdicts except the first, for a search that continues after a violation.
+    /// The list contains the further violations. It ends with the verdict for the claims that
+    /// were not violated, unless that verdict is `Holds`.
     private List<Verdict> additionalVerdicts() {
         if (!findings.continuesAfterViolation() || hasHungStep() || violationVerdicts().isEmpty()) {
             return List.of();

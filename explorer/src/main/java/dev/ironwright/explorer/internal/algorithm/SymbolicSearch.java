@@ -201,9 +201,9 @@ final class SymbolicSearch implements SearchAlgorithm {
                 .mergedWithEarlier(goalTraces, 0);
     }
 
-    /// Checks the search limits, and periodically runs a short breadth-first search. That
-    /// search finds shallow violations early, whereas one round of saturation can take
-    /// arbitrarily long.
+    /// Throws if a search limit has been reached, and periodically runs a short breadth-first
+    /// search. The breadth-first search finds short counterexamples early, which the
+    /// saturation algorithm can take arbitrarily long to find.
     private void checkLimitsAndProbe() {
         throwIfLimitReached();
         if (engine.workUnits() >= workAtNextProbe

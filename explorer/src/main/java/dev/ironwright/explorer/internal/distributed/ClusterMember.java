@@ -137,8 +137,8 @@ public final class ClusterMember {
         hashRegistry.registerRemoteValue(hash, value);
     }
 
-    /// Loads the model values that other processes have shared through files, for all search
-    /// levels up to that of the task.
+    /// Loads the values, such as host states and messages, that other processes of the cluster
+    /// have written to shared files. Covers all breadth-first levels up to the task's level.
     @SuppressWarnings("unchecked")
     private synchronized void loadPublishedValues(LevelTask task) {
         while (loadedLevelCount < task.level()) {
@@ -412,7 +412,8 @@ public final class ClusterMember {
         return loadedFingerprints;
     }
 
-    /// Returns the locally cached fingerprints of each partition.
+    /// Returns, for each partition of the state space, the fingerprints of visited states that
+    /// this process has cached from earlier levels. An element is empty if there are none.
     private List<Optional<VisitedFingerprints>> cachedVisitedByPartition(LevelTask task) {
         return IntStream.range(0, task.partitions())
                 .mapToObj(partitionIndex ->

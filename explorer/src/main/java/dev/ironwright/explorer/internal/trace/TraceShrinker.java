@@ -233,8 +233,9 @@ public final class TraceShrinker {
         return shorterPath;
     }
 
-    /// Returns the candidate at which a state appears in a path, or -1. Compares entire states,
-    /// because a fingerprint collision must not create an impossible step.
+    /// Returns the first index in `candidates` at which `path` contains `state`, or -1 if
+    /// there is none. Compares entire states, because a fingerprint collision could otherwise
+    /// produce an invalid trace.
     private static int indexOf(int[] state, StatePath path, List<Integer> candidates) {
         for (int candidate : candidates) {
             if (Arrays.equals(state, path.states().get(candidate))) {
@@ -244,7 +245,11 @@ public final class TraceShrinker {
         return -1;
     }
 
-    /// @param indexes the index of each distinct state of the path, by fingerprint
+    /// Searches breadth-first among the states of `path`, from its first state until it
+    /// reaches the state at index `goal`. Returns the edge by which each state was reached,
+    /// keyed by the state's index in the path.
+    ///
+    /// @param indexes the index of each distinct state of the path, keyed by fingerprint
     private Map<Integer, IncomingEdge> reached(
             StatePath path, ListMultimap<Long, Integer> indexes, int goal) {
         var reachedByIndex = new HashMap<Integer, IncomingEdge>();

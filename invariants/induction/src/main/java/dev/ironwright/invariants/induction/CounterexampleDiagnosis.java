@@ -161,8 +161,9 @@ final class CounterexampleDiagnosis {
                 });
     }
 
-    /// Builds a counterexample from the last step of a trace that starts in an initial state.
-    /// It is reported instead of the solver's counterexample, which may be unreachable.
+    /// Builds a counterexample to induction from the last step of a trace that starts in an
+    /// initial state. This counterexample is reachable, so it is reported instead of the
+    /// solver's, which may not be.
     private Counterexample fromReachableTrace(FailedObligation failure, Trace trace) {
         boolean endsInStep = failure.query.allowedActions().isPresent() && trace.length() > 1;
         var lastStepTrace =
@@ -215,8 +216,9 @@ final class CounterexampleDiagnosis {
                 .filter(lemma -> lemma.singleCopyMessageType().isEmpty());
     }
 
-    /// Looks for a lemma that excludes all counterexamples to an obligation. The shortest lemma for
-    /// one of them may be about a field that does not matter.
+    /// Returns a single lemma that rules out all counterexamples to a failed proof obligation,
+    /// or empty if none is found. Tries several lemmas, starting with `firstLemma`, because a
+    /// lemma derived from one counterexample may depend on an irrelevant field.
     private Optional<Lemma> lemmaExcludingAll(FailedObligation failure, Lemma firstLemma) {
         var solver = problem.solver();
         var candidateLemma = Optional.of(firstLemma);

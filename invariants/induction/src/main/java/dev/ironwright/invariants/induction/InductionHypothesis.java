@@ -51,9 +51,9 @@ final class InductionHypothesis {
         }
     }
 
-    /// Finds the message classes of which no packet is ever in flight twice. It starts by
-    /// assuming this for every class that has no duplicates initially, then drops each
-    /// assumption that some step violates.
+    /// Finds the message classes for which two equal packets are never in flight at once.
+    /// First assumes this of every class without duplicates in the initial states, and then
+    /// drops each assumption that some step violates.
     private void inferCopyBounds() {
         var stateConverter = new GlobalStateConverter(problem.space());
         for (var messageClass : problem.space().messageClasses()) {
@@ -155,9 +155,9 @@ final class InductionHypothesis {
                 : solution;
     }
 
-    /// Checks whether the duplicate packets in a counterexample's state can occur in reachable
-    /// states. Returns true if a message class turns out to have no reachable duplicates; the
-    /// induction hypothesis then assumes this.
+    /// Searches the reachable states for duplicates of each message class that is duplicated
+    /// in a counterexample's state. If a class has no reachable duplicates, adds that
+    /// assumption to the induction hypothesis. Returns true if an assumption was added.
     private boolean ruleOutDuplicatesIn(BitSet stateFacts) {
         for (var messageClass : List.copyOf(copyBounds.keySet())) {
             if (problem.secondCopyFormula(messageClass).holds(stateFacts)

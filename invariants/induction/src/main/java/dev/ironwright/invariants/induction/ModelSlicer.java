@@ -52,8 +52,9 @@ record ModelSlicer(Instance fullInstance) {
                 fullInstance.domains());
     }
 
-    /// Returns the model with only the named claims. Declarations of valid final states are
-    /// also removed unless named, because they may read ghost variables.
+    /// Returns a copy of the model that keeps only the named claims. This also applies to
+    /// `Final` claims, which declare valid terminal states, because they may read ghost
+    /// variables.
     private Model withOnlyClaims(List<String> claimNames) {
         var model = fullInstance.model().claiming(claimNames);
         return new Model(

@@ -275,8 +275,8 @@ final class ObligationChecker {
         }
     }
 
-    /// Checks the refinements that were not requested. Their results do not affect the
-    /// verdict.
+    /// Checks the model's refinement claims that the user did not ask to prove. Their results
+    /// are recorded, but do not affect the verdict.
     private void checkOtherRefinements(
             InductionHypothesis hypothesis, CounterexampleReplayer replayer) {
         for (var claim : instance.model().claims()) {

@@ -50,8 +50,9 @@ final class BruteForce {
                 instance.setup().faults().happen() ? environments() : List.of(Optional.empty());
     }
 
-    /// Returns all fault states that the model can reach. The search keeps one packet in
-    /// flight, so that faults which need a packet are enabled.
+    /// Returns all reachable states of the faults and clocks, such as which hosts have
+    /// crashed. The search keeps one packet in flight, so that faults that act on a packet are
+    /// enabled.
     private List<Optional<Environment>> environments() {
         var first = stepper.initialStates().getFirst();
         var hosts = instance.hosts();

@@ -139,8 +139,8 @@ class InductionAgreementTest {
         assertDependencies(whole, report);
     }
 
-    /// Asserts that each invariant is preserved when only its reported dependencies are
-    /// assumed.
+    /// Asserts that each invariant is inductive relative to only those other invariants that
+    /// the report lists as its dependencies.
     private static void assertDependencies(Instance whole, InductionReport report) {
         if (whole.setup().network().consumes()) {
             return; // With fewer invariants, second copies may appear.

@@ -119,8 +119,9 @@ sealed interface ErasableVariable {
                     .flatMap(it -> it);
         }
 
-        /// Returns the indices of the records that have this field. Hosts come first, then
-        /// the shared and the ghost variables.
+        /// Returns the indices of the parts of a global state that have this field. The hosts
+        /// are numbered first, followed by the record of shared variables and then the record
+        /// of ghost variables.
         private Set<Integer> ownerIndices(GlobalState state) {
             int hostCount = state.hosts().size();
             var recordIndices = new LinkedHashSet<Integer>();

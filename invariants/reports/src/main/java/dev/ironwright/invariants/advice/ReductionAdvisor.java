@@ -196,9 +196,10 @@ final class ReductionAdvisor {
                 : stateCount.map(it -> it.gainOver(baselineCount));
     }
 
-    /// Validates a symmetry by exhaustive searches at smaller bounds. Returns the reason for
-    /// rejecting it, or empty if it is accepted. Asymmetry often shows only in deep states, so
-    /// a symmetry that the model does not declare needs at least one completed search.
+    /// Tests a proposed symmetry by searching smaller instances of the model. Returns the
+    /// reason for rejecting the symmetry, or empty if it is accepted. Unless the model
+    /// declares the symmetry, at least one search must complete, because asymmetry often shows
+    /// only in deep states.
     private Optional<String> checkSymmetryAtSmallerBounds(SearchOverride searchOverride) {
         boolean isSymmetryVerified = false;
         for (var growth : boundGrowths) {
@@ -310,8 +311,8 @@ final class ReductionAdvisor {
                 : Optional.empty();
     }
 
-    /// Suggests a smaller bound, unless it prevents some message type from being sent, which
-    /// would change the protocol.
+    /// Suggests lowering a model parameter to `lowerValue`. Makes no suggestion if some
+    /// message type would then never be sent, because part of the protocol would go unchecked.
     private void adviseLoweringBound(String boundName, Object currentValue, String lowerValue) {
         if (isOutOfTime()) {
             return;

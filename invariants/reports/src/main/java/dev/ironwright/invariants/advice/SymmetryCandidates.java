@@ -83,8 +83,9 @@ final class SymmetryCandidates {
                                 ".symmetric(" + valuesExpression + ")"));
     }
 
-    /// Returns a Java expression for a parameter's values, for use in the setup. Returns
-    /// empty unless they come from an enum or a method of the bounds.
+    /// Returns a Java expression that lists the possible values of an action parameter, for
+    /// use in the model's `setup` method. Returns empty unless the values come from an enum or
+    /// from a method of the model's bounds record.
     private static Optional<String> sourceExpression(
             Parameter parameter, Class<?> type, Instance instance) {
         var domainName =

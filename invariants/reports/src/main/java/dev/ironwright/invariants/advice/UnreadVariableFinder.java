@@ -131,8 +131,9 @@ final class UnreadVariableFinder {
         return System.nanoTime() - deadlineNanos > 0;
     }
 
-    /// Returns whether varying a part changes nothing in any sampled state. A part that
-    /// cannot be varied, or whose test times out or fails, counts as read.
+    /// Returns true if changing the named variable does not affect the model's behaviour in
+    /// any sampled state. Returns false if the variable cannot be changed, or if the test
+    /// times out or fails.
     private boolean isUnread(String variableName) {
         var variable = ErasableVariable.forName(variableName, sampledStates);
         int comparisonCount = 0;

@@ -152,8 +152,8 @@ public final class ItfWriter {
         return variables;
     }
 
-    /// Encodes the hosts as a map in the order of the setup, which readers of the file may
-    /// rely on.
+    /// Encodes the hosts' states as a map keyed by host name. The entries keep the order in
+    /// which the model declares the hosts, because readers of the file may rely on it.
     private static JsonElement hostsJson(StateSnapshot snapshot) {
         return ItfValues.toJson(
                 new ValueTree.SortedMapValue(

@@ -42,8 +42,9 @@ public final class CheckWarnings {
         return warnings;
     }
 
-    /// Returns the warnings about repeated settings, unknown hosts, and claims that saw equal
-    /// packets as one. They are reported for every verdict, because they may explain a violation.
+    /// Returns warnings about settings that the model specifies twice, ids of nonexistent
+    /// hosts, and claims that treat duplicate packets as one packet. These warnings are
+    /// reported for every verdict, because they may explain a violation.
     private static List<Warning> setupAndPacketWarnings(Report report) {
         var warnings = new ArrayList<Warning>();
         for (var text : report.instance().repeatedSettings()) {

@@ -65,10 +65,11 @@ public sealed interface StateDifference {
         }
     }
 
-    /// Returns whether a list grew or shrank in a way that a queue would not. A queue only
-    /// gains elements at its end or loses them at its front.
+    /// Returns true if a list changed its length other than by only appending elements or only
+    /// removing them from the front.
     ///
-    /// @param lastElementDiff the difference between the two lists at the last index
+    /// @param lastElementDiff the difference between the old and the new list at the last
+    /// index
     private static boolean isResizedUnlikeQueue(ValueDiff lastElementDiff) {
         return !lastElementDiff.pathSuffix().isEmpty()
                 && (lastElementDiff.oldValue() == null || lastElementDiff.newValue() == null);

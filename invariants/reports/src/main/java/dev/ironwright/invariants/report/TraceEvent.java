@@ -128,7 +128,8 @@ public sealed interface TraceEvent {
         return action.getClass().getSimpleName();
     }
 
-    /// Returns the action's arguments, omitting the model's bounds.
+    /// Returns an action's arguments by name, except those that only hold the model's
+    /// configuration (its bounds).
     private static Map<String, ValueTree> actionArguments(Action<?> action, Instance instance) {
         return action instanceof Record record
                 ? Maps.filterKeys(

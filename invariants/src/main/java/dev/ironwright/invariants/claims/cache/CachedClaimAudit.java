@@ -107,11 +107,12 @@ final class CachedClaimAudit {
                 claim -> confirmsResultAfterStep(claim, true, stateBefore, successor.state()));
     }
 
-    /// Verifies a cached result by evaluating the claim without caches. Returns true if the
-    /// claim holds before the step and gives the cached result after it.
+    /// Audits a cached result by evaluating the claim again without caches. The audit passes,
+    /// and returns true, if the claim holds in `stateBefore` and evaluates to `cachedResult`
+    /// in `stateVector`.
     ///
-    /// A claim that throws before the step is not compared and also yields true, because the
-    /// search has already reported that error.
+    /// The audit also passes if the claim throws in `stateBefore`, because the search has
+    /// already reported that error.
     private boolean confirmsResultAfterStep(
             UncachedReference claim, boolean cachedResult, int[] stateBefore, int[] stateVector) {
         if (CacheAudit.isTrueWithoutError(() -> holdsUncached(claim, stateBefore, stateBefore))) {
@@ -139,8 +140,9 @@ final class CachedClaimAudit {
         return claim.uncachedCheck.holdsForAllBindings(stateBefore, stateVector, transitionTables);
     }
 
-    /// Returns true if the comparison succeeds for every claim. Also tells the sampler how
-    /// many evaluations this took, so that an expensive audit delays the next one.
+    /// Returns true if `comparison` accepts every claim. Reports the number of claim
+    /// evaluations to `auditSampler`, which waits longer before the next audit if this one was
+    /// expensive.
     private boolean allClaimsPass(
             CacheAudit auditSampler, Predicate<UncachedReference> comparison) {
         for (var claim : referenceClaims()) {

@@ -436,8 +436,9 @@ public final class CachedClaimChecker {
                         existingGroups, addedGroups.toArray(ClaimGroup[]::new), ClaimGroup.class);
     }
 
-    /// Returns an updated lookup table that gives, for each state-vector entry, the claim
-    /// groups to check when that entry changes. Rows of the previous table are reused.
+    /// Returns a table that maps each state-vector entry to the groups of claims that must be
+    /// checked again when that entry changes. The table extends the current one with
+    /// `newDependents` and with any new entries.
     private DependentGroups[][] indexDependentsBySlot(List<DependentGroups> newDependents) {
         assert Thread.holdsLock(transitionTables);
         int indexedSlotCount = groupIndex.dependentsBySlot.length;

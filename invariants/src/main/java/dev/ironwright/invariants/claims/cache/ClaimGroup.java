@@ -186,9 +186,9 @@ final class ClaimGroup {
                         .allMatch(slotRef -> slotRef.slot() == hostIndex);
     }
 
-    /// Returns true if the claims hold for each combination of quantified values that the step
-    /// from `stateBefore` to `stateVector` introduces. Combinations that existed before are not
-    /// checked again.
+    /// Returns true if the claims hold for each assignment of their quantified variables that
+    /// is possible in `stateVector` but was not in `stateBefore`. An example is an assignment
+    /// that includes a newly sent packet.
     private boolean newBindingsHold(
             ClaimGroupResultCache cache, int[] stateBefore, int[] stateVector) {
         int witnessSourceIndex = quantifiedParts.size();
@@ -265,9 +265,8 @@ final class ClaimGroup {
         return true;
     }
 
-    /// Returns true if the result cache should be skipped because its hit rate is low. A
-    /// skipped cache stays skipped for as long as the fallback cache, [#searchMemo], is
-    /// effective.
+    /// Returns true if the cache of claim results should be bypassed because its hit rate is
+    /// low. Once bypassed, it remains so while the second cache, [#searchMemo], is effective.
     private boolean bypassesCache() {
         if (isCacheBypassed && Objects.requireNonNull(searchMemo).isCachingWorthwhile()) {
             return true;
@@ -300,12 +299,14 @@ final class ClaimGroup {
                 : memoResult == 1;
     }
 
-    /// Returns true if the claims hold for all combinations of quantified values that include
-    /// one given value, such as a new packet. Consults the result cache first.
+    /// Returns true if the claims hold for every assignment of their quantified variables that
+    /// includes one given value, such as a new packet. Uses a cached result if there is one.
     ///
-    /// @param partIndex the index of the host, channel or other state part that has the value
+    /// @param partIndex the index of the part of the state, such as a host or channel, that
+    /// contains the value
     ///
-    /// @param elementId the id of the value; ignored if that part always has exactly one value
+    /// @param elementId the id of the value; ignored for a part that holds a single value,
+    /// such as a host
     private boolean holdsForElement(
             int partIndex,
             int elementId,

@@ -125,9 +125,9 @@ final class ClaimGrouping {
         return hasNewParts;
     }
 
-    /// Enumerates the new ways to bind a claim's quantified variables to hosts, channels and
-    /// other parts of the state. Bindings that use the same set of parts are stored under the
-    /// same map key.
+    /// Adds to the map each assignment of a claim's quantified variables to parts of the
+    /// state, such as hosts and channels, that uses at least one newly discovered part. Each
+    /// map key holds the indices of the parts that its assignments use.
     private void collectNewAssignments(
             GroupedClaim groupedClaim,
             Map<ImmutableIntArray, List<List<ObservedPart>>> assignmentsByPartSet) {

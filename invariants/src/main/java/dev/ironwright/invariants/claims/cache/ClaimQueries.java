@@ -202,10 +202,12 @@ public final class ClaimQueries {
             var _ = trackReads(before, state, packets, true, new AtomicBoolean());
         }
 
-        /// Records the reads of an evaluation. Returns false if the inputs are outdated, so that
-        /// the arguments may combine values that never occur together.
+        /// Evaluates an instrumented copy of the claim to record which fields it reads.
+        /// Returns true if the caller already knows of all those fields. Otherwise, the caller
+        /// may have filled in the other fields with values that never occur together, so it
+        /// must not use the result.
         ///
-        /// @param copyFails receives the result of the instrumented claim
+        /// @param copyFails set to true if the instrumented claim fails
         private boolean trackReads(
                 int[] before,
                 int[] state,

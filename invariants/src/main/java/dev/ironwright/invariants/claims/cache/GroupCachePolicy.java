@@ -243,9 +243,10 @@ final class GroupCachePolicy {
         evaluationsToReplay.clear();
     }
 
-    /// Replaces the result cache if a claim has read a field that the cache keys do not
-    /// include. Reverts to keys over entire values if field-read tracking has failed or has
-    /// not raised the hit rate.
+    /// Checks whether the cache of claim results can still be keyed by only the fields that
+    /// the claims read. If a claim has read a further field, starts a new cache whose keys
+    /// include it. If read tracking has failed or the hit rate is still low, reverts to keys
+    /// that include all fields.
     private void reviewReadTracking(ClaimGroupReadTracker tracker) {
         if (isCountingLookups
                 && evaluationCount

@@ -114,9 +114,10 @@ final class HostClaimGroups {
         return true;
     }
 
-    /// Checks the claim groups that the step affects, and caches that list for the step's
-    /// event. The list omits groups that read only this host, because the event determines
-    /// their result.
+    /// Returns true if the groups of claims that a step affects still hold. If so, caches the
+    /// list of those groups for later occurrences of the same transition. The list omits
+    /// groups that read only the acting host, because the same transition always gives them
+    /// the same result.
     private boolean checkAndCacheGroups(Arrival step, int[] stateBefore) {
         synchronized (transitionTables) {
             if (groupsByEvent.cacheKeyVersion != cacheContext.keyVersion()) {

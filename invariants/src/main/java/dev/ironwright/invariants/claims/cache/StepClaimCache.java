@@ -219,9 +219,10 @@ public final class StepClaimCache {
         return CacheAudit.ENABLED ? withholdIfAuditIsDue(passingEventBits) : passingEventBits;
     }
 
-    /// Returns the given bit set of transitions that are cached as passing, or an empty set if
-    /// an audit is due. The empty set forces the search to check those transitions again, so
-    /// that [#auditIfWithheld] can compare the results.
+    /// Returns `passingEventBits`, the set of transitions that are cached as satisfying the
+    /// claims, unless the cache is due for an audit. In that case returns an empty set, so
+    /// that the search checks those transitions again and [#auditIfWithheld] can compare the
+    /// results.
     private long[] withholdIfAuditIsDue(long[] passingEventBits) {
         if (passingEventBits.length == 0 || !audit.shouldAuditResult()) {
             return passingEventBits;
@@ -331,9 +332,9 @@ public final class StepClaimCache {
     /// Pairs each part of the state that the claims read with the function that computes its
     /// cache key.
     ///
-    /// A host's key needs only the fields that the claims read, because the transition's id
-    /// already determines the host's next state. Any other part is keyed by its entire value,
-    /// because any field may affect its next value.
+    /// The key of a host's state covers only the fields that the claims read. This suffices
+    /// because results are cached per transition, which determines the host's next state. The
+    /// key of any other part covers all fields, because each may affect the part's next value.
     private Stream<KeyedStatePart> keyedPartsOf(ClaimGroup group) {
         var keyFunctions = group.cacheKeys();
         return IntStream.range(0, keyFunctions.size())

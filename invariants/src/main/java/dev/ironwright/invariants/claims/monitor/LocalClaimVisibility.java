@@ -165,8 +165,8 @@ final class LocalClaimVisibility implements ClaimVisibility {
                 : violationsBefore.stream().allMatch(violationsAfter::get);
     }
 
-    /// For a claim over two hosts with the first host's state fixed, returns the local states
-    /// of the second host that violate the claim. The result is cached.
+    /// Returns the states of one host that violate a two-host claim, given the fixed state of
+    /// the other host in `hostPair`. The result is cached.
     private BitSet violatingStates(HostPairKey hostPair) {
         return violatingStateCache.computeIfAbsent(hostPair, this::computeViolatingStates);
     }

@@ -114,9 +114,10 @@ final class PacketQueryCache {
         return true;
     }
 
-    /// Builds bit masks for a fast test of whether a cached result applies to another set of
-    /// in-flight packets. It applies if the result's queries have already tested every packet
-    /// of that set, and exactly the same packets match.
+    /// Returns bit masks for quickly testing whether a cached claim result is valid for
+    /// another set of in-flight packets. The result depends only on which packets match the
+    /// claim's filters. It is valid if those filters have been applied to every packet of the
+    /// other set, and match the same packets as in `packetsInFlight`.
     private static long[] buildReuseMasks(CachedResult cachedResult, PacketSet packetsInFlight) {
         var reuseMasks = new long[1 + 3 * packetsInFlight.words()];
         reuseMasks[0] = cachedResult.resultValue;

@@ -86,11 +86,11 @@ final class PacketSetCheck extends PacketClaimCheck {
                 == RESULT_HOLDS;
     }
 
-    /// Evaluates the claim, records the queries that it makes on the set of in-flight packets,
-    /// and caches the result together with those queries.
+    /// Evaluates the claim and returns a result code. Caches the result together with the
+    /// queries, such as filters, that the claim ran on the in-flight packets.
     ///
-    /// The claim's arguments are computed before locking this object, because computing them
-    /// may lock `tables`.
+    /// The claim's arguments are computed before this object is locked, because computing them
+    /// may lock `transitionTables`.
     private int evaluateRecordingQueries(int pairedValueId, int packetNumber, Arrival state) {
         var packet = packetWithNumber(packetNumber);
         if (packet != null && !claim.componentAccepts(0, packet)) {

@@ -233,9 +233,9 @@ final class QueryRecordingPacketList extends AbstractList<Packet<?>>
             }
         }
 
-        // Returns a function that passes a packet through the stream operations so far, and
-        // then through `nextOperation`. A packet that a filter has removed skips
-        // `nextOperation`; a null element does not.
+        // Returns a function that applies this stream's existing operations to a packet, and
+        // then applies `nextOperation`. If a filter rejects the packet, `nextOperation` is not
+        // called. It is called for null elements.
         @SuppressWarnings({"ReferenceEquality", "NullAway"})
         private Function<Packet<?>, @Nullable Object> pipelineFollowedBy(
                 Function<Object, Object> nextOperation) {

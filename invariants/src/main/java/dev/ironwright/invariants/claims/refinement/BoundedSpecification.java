@@ -50,7 +50,11 @@ public final class BoundedSpecification {
                 claim, "specification", () -> new BoundedSpecification(claim.specification()));
     }
 
-    /// @param visitedObjects the objects already taken apart, which may refer to each other
+    /// Flattens a value into `contents`, by recursively adding its array elements or fields,
+    /// so that two values can be compared structurally.
+    ///
+    /// @param visitedObjects the objects flattened so far, used to detect cycles and shared
+    /// references
     @SuppressWarnings("ReferenceEquality")
     private void addContents(@Nullable Object value, List<Object> visitedObjects) {
         if (value == null
@@ -87,7 +91,8 @@ public final class BoundedSpecification {
                                 && it.getDeclaringClass() != Object.class);
     }
 
-    /// Includes the synthetic fields that hold captured variables.
+    /// Returns the accessible instance fields of a class and its superclasses, including the
+    /// synthetic fields that hold captured variables.
     private static List<Field> instanceFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(each -> Stream.of(each.getDeclaredFields()))

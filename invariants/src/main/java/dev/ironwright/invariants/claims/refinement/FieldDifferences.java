@@ -86,7 +86,8 @@ final class FieldDifferences {
         }
     }
 
-    /// Describes the elements that are only in the first collection.
+    /// Describes the members of `elements` that are not in `otherElements`, for use in an
+    /// error message.
     private static String describeExtraElements(
             Collection<?> elements, Collection<?> otherElements) {
         var extraElements =

@@ -329,7 +329,12 @@ public final class RefinementChecker {
         }
     }
 
-    /// @param state the state before the last step, or the only state
+    /// Returns the steps allowed by the specification whose results differ least from the last
+    /// of `abstractStates`. If that list has only one state, returns the closest initial
+    /// states instead.
+    ///
+    /// @param state the protocol's state before its last step, or its initial state if it has
+    /// taken no step
     private List<AbstractRun.Attempt> closestAllowedSteps(
             List<Object> abstractStates, int[] state) {
         var actualState = abstractStates.getLast();

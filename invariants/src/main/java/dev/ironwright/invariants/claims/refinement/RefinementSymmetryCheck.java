@@ -81,9 +81,9 @@ final class RefinementSymmetryCheck implements Runnable {
         drainQueue(checkedSteps, this::checkStepSymmetry);
     }
 
-    /// Passes each queued element to `symmetryCheck`, and leaves the queue empty.
-    /// `symmetryCheck` may enqueue further elements; at most [#MAX_EXTRA_CHECKS] of those are
-    /// processed over all calls.
+    /// Passes each queued element to `symmetryCheck`, and leaves the queue empty. Elements
+    /// that `symmetryCheck` itself enqueues are processed too, up to a total of
+    /// [#MAX_EXTRA_CHECKS] across all calls. Any others are discarded.
     private <T> void drainQueue(Queue<T> queue, Consumer<T> symmetryCheck) {
         int remainingVisitedCount = queue.size();
         while (!queue.isEmpty()

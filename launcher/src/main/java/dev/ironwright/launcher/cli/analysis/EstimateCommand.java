@@ -146,8 +146,8 @@ public final class EstimateCommand implements Command {
                 .toString();
     }
 
-    /// Returns the search time that remains after loading the model, but at least a fifth of
-    /// the limit.
+    /// Returns the time available for the search: `timeLimit` minus `loadingTime`, but at
+    /// least a fifth of `timeLimit`.
     private static Duration remainingSearchTime(Duration timeLimit, Duration loadingTime) {
         var timeLeft = timeLimit.minus(loadingTime);
         var minimumTime = timeLimit.dividedBy(5).plusMillis(1);

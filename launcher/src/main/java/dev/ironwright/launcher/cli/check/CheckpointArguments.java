@@ -104,9 +104,9 @@ public final class CheckpointArguments {
         }
     }
 
-    /// Returns the model name with which to resume a search. Earlier releases could save the
-    /// name of a built-in model as an absolute path. This method converts such a path back to
-    /// the name.
+    /// Returns the name of the model to load when resuming from a checkpoint. This is normally
+    /// `savedModelName`. If an earlier release saved a built-in model's name as an absolute
+    /// path, returns the plain name instead.
     private static String modelNameToResume(String savedModelName, String modelClassName) {
         var path = Path.of(savedModelName);
         var fileName = String.valueOf(path.getFileName());

@@ -109,8 +109,9 @@ record CiReportOutput(Console console, OutputFormat format, List<String> command
             return findings;
         }
 
-        /// Stores a failed report under the name of its claim, or under `searchFinding` if no claim
-        /// caused the failure.
+        /// Adds the report to the map under the name of each claim that failed. Failures that
+        /// belong to no claim, such as a deadlock, are stored under one fixed name. Does
+        /// nothing if the check passed.
         private static void recordFailure(Report report, Map<String, Report> failedReportsByName) {
             switch (report.verdict()) {
                 case Verdict.Violated safetyViolation ->
@@ -230,8 +231,9 @@ record CiReportOutput(Console console, OutputFormat format, List<String> command
                     .orElse(List.of());
         }
 
-        /// Returns the source locations of the counterexample's steps, omitting environment
-        /// steps and actions without source.
+        /// Returns the source location of the action of each step in the counterexample. Omits
+        /// steps that the checker itself injects, such as faults, and actions whose source is
+        /// unavailable.
         private List<CiFinding.StepLocation> stepLocations(Verdict verdict) {
             var stepLocations = new ArrayList<CiFinding.StepLocation>();
             verdict.counterexample()

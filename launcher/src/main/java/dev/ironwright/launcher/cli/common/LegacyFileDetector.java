@@ -34,9 +34,9 @@ final class LegacyFileDetector {
         }
     }
 
-    /// Returns true if the text is a counterexample scenario that Ironwright wrote and the
-    /// user has not edited. Such a scenario consists of steps and one final assertion of a
-    /// violation or deadlock.
+    /// Returns true if the text is a counterexample file that Ironwright wrote and the user
+    /// has not edited. Such a file lists steps and ends with one assertion of a violation or
+    /// deadlock.
     private static boolean isUneditedCounterexample(String text) {
         try {
             var scenario = Scenario.parse("scenario", text);

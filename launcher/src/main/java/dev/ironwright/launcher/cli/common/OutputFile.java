@@ -104,8 +104,8 @@ public record OutputFile(Path path, String optionName, boolean forceOverwrite) {
         Files.write(path, content);
     }
 
-    /// Throws a [CommandFailure] if writing would overwrite a protected file and `--force` was not
-    /// given.
+    /// Throws a [CommandFailure] if writing would overwrite a file that the user created or
+    /// edited, unless `--force` was given.
     ///
     /// @param newContent the content to write, or an empty string if it is not known yet
     private void requireOverwritable(String newContent) {

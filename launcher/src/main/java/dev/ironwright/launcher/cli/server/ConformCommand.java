@@ -278,8 +278,8 @@ public final class ConformCommand implements Command {
         return lines;
     }
 
-    /// Formats the last few steps of a trace. The starting state is printed only if the whole
-    /// trace is shown, because a later state would list every packet sent so far.
+    /// Formats the last few steps of a trace. The state before these steps is printed only if
+    /// it is the initial state, because a later state would list every packet sent so far.
     private static List<String> lastStepLines(
             Trace trace, LoadedModel loadedModel, TraceText traceText) {
         var steps = trace.transitions();

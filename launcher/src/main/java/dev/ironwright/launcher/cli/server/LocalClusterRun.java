@@ -128,8 +128,8 @@ record LocalClusterRun(
         in.lines().forEach(cluster::submitCommand);
     }
 
-    /// Returns the number of hosts in each server role of the model. Throws a [CommandFailure] if a
-    /// setting has an unknown name.
+    /// Returns the number of servers to start for each role of the model. Throws a
+    /// [CommandFailure] if a key of `parameterSettings` is not a parameter of the model.
     private static Map<String, Integer> serverCounts(
             Loaded compiledModel, HostCode hostCode, Map<String, String> parameterSettings) {
         var boundNames = compiledModel.model().bounds().bounds().stream().map(Bound::name).toList();

@@ -193,9 +193,11 @@ public final class ReduceCommand implements Command {
                 });
     }
 
-    /// Returns the exit code, comparing the verdict with `--expect` if that was given.
+    /// Returns `defaultExitCode` if `--expect` was not given, and otherwise an exit code that
+    /// shows whether the verdict is the expected one.
     ///
-    /// @param verdict `reduced`, or `refused:RULE` with the violated rule
+    /// @param verdict `reduced` if the reduction succeeded, or `refused:` followed by the name
+    /// of the rule that prevented it
     private static ExitCode exitCode(
             String verdict, ExitCode defaultExitCode, ParsedOptions options, Console console) {
         var expectedVerdict = options.stringValue("--expect");

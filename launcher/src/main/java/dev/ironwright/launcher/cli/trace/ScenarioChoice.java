@@ -101,8 +101,9 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
         }
     }
 
-    /// Resolves a scenario's model. A path relative to the scenario file takes precedence over
-    /// one relative to the working directory.
+    /// Returns the name or path of the model that the scenario file at `path` refers to. A
+    /// relative model path is looked up next to the scenario file first, and then in the
+    /// working directory.
     private static String resolveModelName(Path path, Scenario scenario) {
         var folder = path.toAbsolutePath().resolveSibling("");
         return ModelPlace.in(folder, scenario.modelName()).orElse(scenario.modelName());
@@ -114,7 +115,8 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
         return new ScenarioChoice(scenario, scenario.modelName());
     }
 
-    /// Returns a scenario without steps if the argument names a model instead of a scenario.
+    /// Returns a scenario with no steps for the named model, or empty if `modelName` is
+    /// neither a built-in model nor an existing path.
     private static Optional<ScenarioChoice> emptyScenario(String modelName) {
         var isBuiltInModel = Library.builtIn().entry(modelName.replaceFirst(":.*", "")).isPresent();
         if (!isBuiltInModel && !Files.exists(Path.of(modelName.replaceFirst(":[^:/\\\\]*$", "")))) {

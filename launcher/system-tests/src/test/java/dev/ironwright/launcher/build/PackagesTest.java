@@ -181,9 +181,9 @@ class PackagesTest {
         return installFolder().resolve("ironwright/bin/ironwright").toString();
     }
 
-    /// Runs a Maven goal in the project, and returns the output. Third-party artifacts may
-    /// come from the user's local repository. Ironwright's own artifacts cannot, because the
-    /// project requires a version that includes a digest of their contents.
+    /// Runs a Maven goal in the project, and returns the output. The user's local repository
+    /// may supply third-party artifacts. It cannot supply stale Ironwright artifacts, because
+    /// their version number includes a hash of their contents.
     private static String maven(Path project, String javaHome, String goal) throws Exception {
         return run(
                 project,

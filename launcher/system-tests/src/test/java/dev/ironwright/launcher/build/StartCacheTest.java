@@ -156,7 +156,9 @@ class StartCacheTest {
         return cacheUsedBy("check").orElseThrow();
     }
 
-    /// Runs a command until its output is closed, and returns the cache that `java` received.
+    /// Runs the installed start script with the given subcommand, and waits until its output
+    /// ends. Returns the ahead-of-time cache file that the script passed to the `java`
+    /// command, if any.
     private Optional<Path> cacheUsedBy(String command) throws Exception {
         var startScript = installation.resolve("bin/ironwright").toString();
         var arguments = Processes.run(folder, environment, startScript, command).lines().toList();

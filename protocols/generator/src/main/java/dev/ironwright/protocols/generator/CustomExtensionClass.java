@@ -144,8 +144,9 @@ record CustomExtensionClass(
                 compilation.classes());
     }
 
-    /// Returns the name of the interface that custom classes must implement for this protocol.
-    /// It is the name of the generated file in `META-INF/services`.
+    /// Returns the name of the interface that users implement to plug their own classes into
+    /// the generated protocol. The name is taken from the service file that the generator
+    /// wrote to `META-INF/services`.
     private static String extensionInterfaceName(String protocolName, List<Path> classFolders)
             throws IOException {
         var servicesFolder = classFolders.getLast().resolve(SERVICES_FOLDER);

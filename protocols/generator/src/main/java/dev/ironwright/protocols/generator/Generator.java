@@ -81,8 +81,9 @@ public final class Generator {
         return new SourceFile(file.simpleName(), file.text());
     }
 
-    /// Generates a project that compiles. If the method generated for an action has compile
-    /// errors, generates the project again with that action's source copied unchanged.
+    /// Generates a Java project from the model, and checks that it compiles. If the method
+    /// generated for an action has compile errors, tries again with that action's source code
+    /// copied unchanged instead of translated.
     private static Project generateCompilableProject(
             String modelName, ModelSource modelSource, List<Role> roles, Instance instance) {
         var verbatimActions = new HashSet<String>();
@@ -115,8 +116,9 @@ public final class Generator {
         return InMemory.compile(sources).errors();
     }
 
-    /// Returns the actions whose generated methods have compile errors. An error outside
-    /// every action method is attributed to all actions of its class.
+    /// Returns the names of the actions whose generated methods have compile errors. If an
+    /// error is outside these methods, all actions of the generated class that contains it are
+    /// included.
     private static Set<String> actionsWithErrors(Project project, List<Compiled.Fault> errors) {
         var faultyActions = new HashSet<String>();
         for (var error : errors) {

@@ -103,8 +103,8 @@ class ConformanceTest {
         return Conformance.check(loaded, candidate, cells(), instance);
     }
 
-    /// Returns the first transitions that a search of the lock model would record, each with
-    /// its action, host state, message and outcome.
+    /// Returns the first few transitions of the sample lock protocol, as test cases. Each has
+    /// an action, the host's state, any received message, and the expected outcome.
     private List<Cell> cells() {
         var holder = newRecord("Host", true, 1L);
         var waiting = newRecord("Host", false, 0L);

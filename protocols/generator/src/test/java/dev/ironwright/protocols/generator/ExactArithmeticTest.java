@@ -183,8 +183,9 @@ class ExactArithmeticTest {
                 ExactText.of(Map.of("A.java", text), "Exact").get("A.java"));
     }
 
-    /// Returns the statement after its arithmetic is rewritten to detect overflow. The
-    /// statement may use the parameters of the wrapper method below.
+    /// Rewrites the statement's arithmetic to detect overflow, and returns the new source. The
+    /// statement is compiled inside a method that declares variables for it, such as `int n`
+    /// and `long l`.
     private static String rewritten(String statement) {
         var head =
                 """

@@ -117,8 +117,8 @@ final class ReachableCells {
         return instance.hosts().get(hostState.host());
     }
 
-    /// Returns the inboxes to try the action with: one for each prefix of the list of packets
-    /// that the action can read.
+    /// Returns the inboxes with which to test the action: one with no packets, one with the
+    /// first packet that the action can read, one with the first two, and so on.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private List<Inbox> inboxes(HostState hostState, BoundAction action, ReadInbox inboxAction) {
         var read = new ArrayList<Packet<Message>>();

@@ -80,8 +80,9 @@ record ClassPathProtocol(Class<?> protocolClass, Optional<String> variantName) {
                 List.of(), loadModelClasses(classFiles), List.of(), Optional.empty(), Set.of());
     }
 
-    /// Adds the source file of a nested protocol's top-level class to the model, so that the
-    /// source checks also cover the protocol. Otherwise, its bytecode is scanned.
+    /// Returns the model with one more source file: that of the top-level class in which the
+    /// protocol class is nested. Static checks can then inspect the protocol's source. If the
+    /// file is unavailable, they inspect the bytecode instead.
     private CompiledModel withNestHostSource(CompiledModel model) {
         var sources = new ArrayList<>(model.sources());
         try {

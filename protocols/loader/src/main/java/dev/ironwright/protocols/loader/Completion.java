@@ -225,8 +225,8 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         /// Returns the key by which duplicate completion proposals are detected: the name,
-        /// plus the parameter types for a method. Overloads therefore stay separate, and an
-        /// overriding method has the same key as the overridden one.
+        /// plus the parameter types for a method. Overloads have different keys, whereas a
+        /// method and its override have the same key.
         private String proposalKey(Element element, @Nullable DeclaredType receiverType) {
             var name = element.getSimpleName().toString();
             return element instanceof ExecutableElement method

@@ -72,9 +72,11 @@ public final class Loader {
         };
     }
 
-    /// Compiles the model in a Java file, together with the project files that belong to it.
+    /// Compiles the model in a Java file, together with the other source files of the project
+    /// that are part of that model.
     ///
-    /// @param nameSuffix the name of a variant, or of one of several protocols in the file
+    /// @param nameSuffix the text after the colon in the model's name, which selects either a
+    /// variant (a patch to the model) or one of several protocol classes in the file
     private static CompiledModel compileJavaFile(
             Path path, Optional<String> nameSuffix, Libraries libraries) {
         var variantName = variantSuffix(path, nameSuffix);
@@ -98,8 +100,8 @@ public final class Loader {
         return compiledModel;
     }
 
-    /// Returns `nameSuffix`, the text after the colon in a model name, if it should be read as a
-    /// variant's name. Returns empty if it names a class in the file instead.
+    /// Returns `nameSuffix` if it is to be read as the name of a variant, which is a patch to
+    /// the model. Returns empty if it instead names a class in the file at `path`.
     private static Optional<String> variantSuffix(Path path, Optional<String> nameSuffix) {
         return nameSuffix.filter(suffixName ->
                 SourceReader.readVariants(path).stream()

@@ -157,9 +157,9 @@ final class ModelFiles {
                 || mayHideDeclarations(file);
     }
 
-    /// Returns true if a file that is not part of the model may declare an action, claim or
-    /// picture that a syntax error hides. The test is whether the file mentions one of those
-    /// types and fails to parse.
+    /// Returns true if a file that is not yet part of the model has a syntax error and
+    /// mentions an API type for actions, claims or state visualizations. The error may hide
+    /// declarations that belong to the model.
     private boolean mayHideDeclarations(SourceOutline file) {
         boolean mentionsModelElement =
                 file.mentionedNames().stream()
@@ -172,8 +172,9 @@ final class ModelFiles {
                 && SourcePathFileManager.hasSyntaxError(file.file());
     }
 
-    /// Returns true if the file declares a top-level action, claim or picture record, and the
-    /// type of one of its components is declared in the protocol's source file.
+    /// Returns true if the file declares a top-level action, claim or state visualization that
+    /// belongs to the protocol being loaded. Such a record belongs to the protocol if the type
+    /// of one of its components is declared in the protocol's source file.
     private boolean hasTopLevelClaim(SourceOutline file) {
         return file.types().stream()
                 .filter(type ->
@@ -225,8 +226,8 @@ final class ModelFiles {
                         belongsToOtherProtocol(otherProtocol, file, reachableFiles));
     }
 
-    /// Returns true if a source file belongs to another protocol in the project, even though
-    /// it uses types of the model being loaded.
+    /// Returns true if `file` belongs to `otherProtocol` rather than to the model being
+    /// loaded, even though it uses types of that model.
     private boolean belongsToOtherProtocol(
             SourceOutline otherProtocol, SourceOutline file, Set<SourceOutline> reachableFiles) {
         var otherProtocolFiles = transitiveReferences(otherProtocol);

@@ -154,9 +154,9 @@ final class ObjectCopier {
         return copy;
     }
 
-    /// Copies an object field by field. As in deserialization, the class's constructors are
-    /// not run. `ReflectionFactory` is called reflectively, because javac's warning about it
-    /// cannot be suppressed.
+    /// Copies an object field by field, without running its class's constructors. The copy is
+    /// allocated by `sun.reflect.ReflectionFactory`, which is called reflectively to avoid a
+    /// javac warning that cannot be suppressed.
     private Object copyObject(Object value) throws ReflectiveOperationException {
         var reflectionFactory = Class.forName("sun.reflect.ReflectionFactory");
         var constructor =
@@ -237,9 +237,10 @@ final class ObjectCopier {
         };
     }
 
-    /// Wraps a lambda, or an object that implements one of the model's interfaces, in a proxy
-    /// for the target class loader. The proxy copies arguments and results between the two
-    /// loaders. Returns any other value unchanged.
+    /// Makes a lambda, or an object that implements one of the model's interfaces, usable from
+    /// the class loader into which objects are copied. Returns a proxy that copies arguments
+    /// and results between the two loaders. Such a proxy is itself unwrapped, and any other
+    /// value is returned unchanged.
     private Object proxyIfNeeded(Object value) {
         if (Proxy.isProxyClass(value.getClass())
                 && Proxy.getInvocationHandler(value) instanceof CrossLoaderHandler handler) {

@@ -65,8 +65,8 @@ public record ProtocolClass(Class<?> type) {
                 : loadedModel;
     }
 
-    /// Returns true if a helper class has mutable static fields. A test may have configured
-    /// the helper through them, and reloading the class would reset them.
+    /// Returns true if a helper class that the model uses has mutable static fields. A test
+    /// may have set these fields, and reloading the class would reset them.
     private static boolean hasStatefulHelper(CompiledModel model) {
         return !model.helperClassNames().isEmpty()
                 && ModelErrorScan.scan(model.classes(), Sources.of(model.sources()))
@@ -151,8 +151,10 @@ public record ProtocolClass(Class<?> type) {
                                 : sourceFile);
     }
 
-    /// Returns the folders that may be the project's root: the class folder and its ancestors,
-    /// nearest first, and then the working directory. For a jar, returns the module that built it.
+    /// Returns the folders that may be the root of the protocol's project. If the protocol was
+    /// loaded from a class folder, these are that folder, its ancestors and the working
+    /// directory, in that order. If it was loaded from a jar, this is the folder of the module
+    /// that built the jar, if known.
     private Stream<Path> candidateRoots(Path workingDirectory) {
         return ClassPath.codeLocationOf(type).stream()
                 .flatMap(entry ->
@@ -161,8 +163,9 @@ public record ProtocolClass(Class<?> type) {
                                 : moduleOf(entry));
     }
 
-    /// Returns the module in whose output folder a jar is, if any. Sources near any other jar may
-    /// be of another version.
+    /// Returns the folder of the module that built the jar, if the jar is in a build output
+    /// folder such as `target`. Returns nothing for other jars, because sources near them may
+    /// belong to another version.
     private static Stream<Path> moduleOf(Path jar) {
         var folders = ancestors(jar).skip(1).toList();
         return JAR_FOLDERS.stream()

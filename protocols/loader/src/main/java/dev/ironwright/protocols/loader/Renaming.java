@@ -80,7 +80,7 @@ public final class Renaming {
         return renamedFiles;
     }
 
-    /// Throws a [LoadException] if the sources compiled before the renaming, but not after it.
+    /// Throws a [LoadException] if `originalFiles` compile but `renamedFiles` do not.
     private static void requireCompiles(
             List<SourceFile> originalFiles, List<SourceFile> renamedFiles) {
         var compiler = ResolvedSources.newCompiler();

@@ -89,9 +89,9 @@ public final class StateExpression {
         }
     }
 
-    /// Returns a `Lookup` in the protocol's module, which is needed to define a nestmate of
-    /// the protocol class. If that module is not ours, obtains the `Lookup` from a small class
-    /// that is generated in the protocol's class loader.
+    /// Returns a `Lookup` in the protocol class's module, which is needed to define a nestmate
+    /// of that class. If this class is in a different module, obtains the `Lookup` from a
+    /// small class that it generates in the protocol's class loader.
     private static synchronized MethodHandles.Lookup lookupInModuleOf(Class<?> protocolClass)
             throws ReflectiveOperationException {
         var ownLookup = MethodHandles.lookup();

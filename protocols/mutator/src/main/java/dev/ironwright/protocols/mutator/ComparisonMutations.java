@@ -47,8 +47,9 @@ final class ComparisonMutations {
                                         "anyMatch")));
     }
 
-    /// Returns true if the expression is in the header of a `for` or `while` loop. These are
-    /// not mutated, because an extra iteration is not a protocol error.
+    /// Returns true if the comparison is in the header of a `for` or `while` loop. Such
+    /// comparisons are not mutated, because an off-by-one loop bound is not an error in the
+    /// protocol's design.
     private static boolean isInLoopHeader(BinaryExpr comparison) {
         return outermostExpression(comparison)
                 .getParentNode()

@@ -52,8 +52,9 @@ final class GuardMutations {
         return statement.toReturnStmt().flatMap(returnStatement -> returnStatement.getExpression());
     }
 
-    /// Returns true if a returned value leaves the state unchanged: `skip(…)`, `stay()`, or
-    /// the method's own input.
+    /// Returns true if returning this expression from `targetMethod` leaves the state
+    /// unchanged. That is the case for `skip(…)`, `stay()`, and the unmodified state that the
+    /// method received.
     private static boolean leavesStateUnchanged(
             Expression returnedValue, TargetMethod targetMethod) {
         if (targetMethod.isUnchangedInput(returnedValue)) {

@@ -106,9 +106,9 @@ final class UpdateMutations {
                 && targetMethod.method().getType().asString().equals(record.getNameAsString());
     }
 
-    /// Returns true if the called method updates exactly one field and has no other caller.
-    /// Removing the call would then be equivalent to another mutant, which removes that
-    /// update.
+    /// Returns true if a mutant that removes this call would be redundant. That is the case if
+    /// the called method has no other caller and updates exactly one field, because another
+    /// mutant already removes that update.
     private boolean duplicatesFieldMutant(MethodCallExpr call) {
         var methodName = call.getNameAsString();
         var callCount =

@@ -107,8 +107,8 @@ final class JournalRecovery {
         }
     }
 
-    /// Loads the newest valid snapshot. Older ones exist only if a crash interrupted their
-    /// deletion.
+    /// Loads the newest valid snapshot from the given files. There are several files only if a
+    /// crash interrupted the deletion of old snapshots.
     private void readSnapshot(List<String> snapshotsNewestFirst) throws IOException {
         for (var fileName : snapshotsNewestFirst) {
             var fileBytes = ByteBuffer.wrap(disk.read(fileName));

@@ -104,8 +104,9 @@ final class RecoveryFaultInjector {
         }
     }
 
-    /// Returns a proxy that simulates edited protocol code. The proxy reports a different code
-    /// digest, and throws an `AssertionError` if a journaled step is replayed on it.
+    /// Wraps `delegate` in a proxy that simulates a new version of the protocol code. The
+    /// proxy reports a different hash of the code. It throws an `AssertionError` if it is made
+    /// to execute a step, because new code must not replay an old journal.
     private static <T> T withChangedDigest(Class<T> interfaceType, T delegate) {
         InvocationHandler handler =
                 (_, method, arguments) ->

@@ -143,7 +143,8 @@ public final class OperandStack {
         return slots;
     }
 
-    /// Applies an instruction, and returns the slots that it pops.
+    /// Simulates the instruction's effect on the operand stack, and returns the popped
+    /// operands, one for each stack slot.
     private List<Operand> execute(Instruction instruction) {
         var effect = StackEffect.of(instruction);
         // Old class files have no frames, so the stack may be incomplete.

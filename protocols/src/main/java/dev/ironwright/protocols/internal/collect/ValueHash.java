@@ -168,8 +168,9 @@ public final class ValueHash {
         return hash;
     }
 
-    /// Rejects an object without a hash code of its own. In a `hashCode` method, which hash
-    /// tables must be able to call, the object is ignored instead.
+    /// Handles an object that has only an identity hash code by throwing an
+    /// `IllegalArgumentException`. If a `hashCode` method is on the call stack, returns 0
+    /// instead, so that hash tables keep working.
     private static int ofIdentity(Object value) {
         if (StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(it -> it.getMethodName().equals("hashCode")))) {
@@ -183,8 +184,9 @@ public final class ValueHash {
                                         : value.getClass().getTypeName()));
     }
 
-    /// Hashes the components of a record, unless its `hashCode` method has another formula than
-    /// the compiler's.
+    /// Returns a hash computed from the record's components. If the record's `hashCode`
+    /// returns something other than the compiler-generated method would, returns that value
+    /// instead.
     private static int ofRecord(Object record) {
         var components = new ArrayList<@Nullable Object>();
         int defaultHash = 0;

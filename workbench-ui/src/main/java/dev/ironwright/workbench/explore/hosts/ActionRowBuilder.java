@@ -194,7 +194,8 @@ final class ActionRowBuilder {
                 marker);
     }
 
-    /// Returns a truncated summary of the fields that a step changes, excluding the network.
+    /// Returns a summary of the state variables that the transition changes, truncated if it
+    /// is long. Changes to the network are omitted.
     private String describeEffect(Trace.Transition transition) {
         if (transition.after().equals(state)) {
             return "changes nothing";

@@ -222,11 +222,11 @@ final class HostCard extends VBox {
                 : step.title().replaceFirst("(?s)\\(.*", "");
     }
 
-    /// Handles a click on an action's button: takes the action's step, or shows a menu if
-    /// there are several.
+    /// Handles a click on an action's button. Takes the step if `steps` has only one, and
+    /// otherwise shows a menu of them.
     ///
-    /// The same step may be listed twice, once within the model's bounds and once beyond them.
-    /// In that case no menu is shown, and the version that sends more packets is taken.
+    /// If `steps` has just two versions of the same step, one within the model's bounds and
+    /// one exceeding them, takes the version that sends more packets without showing a menu.
     private void takeStepOrShowMenu(List<ActionListRow.StepEntry> steps, Button button) {
         var firstStep = steps.getFirst();
         var lastStep = steps.getLast();

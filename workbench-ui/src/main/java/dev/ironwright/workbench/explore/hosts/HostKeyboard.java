@@ -42,7 +42,9 @@ record HostKeyboard(ScrollPane scrollPane, HostGrid grid) {
                 .ifPresentOrElse(Node::requestFocus, scrollPane::requestFocus);
     }
 
-    /// Style classes identify a control: each action has its own, and packets share theirs.
+    /// Returns the controls in a host's column that have exactly these style classes. Each
+    /// action's button has its own style classes, whereas all packet controls have the same
+    /// ones.
     private static List<Node> controlsOfKind(HostColumn column, List<String> styleClasses) {
         return column.controls().stream()
                 .filter(control -> control.getStyleClass().equals(styleClasses))
@@ -116,8 +118,8 @@ record HostKeyboard(ScrollPane scrollPane, HostGrid grid) {
                 });
     }
 
-    /// Shows a menu of the hosts whose cards have a certain button. Choosing a host, with its
-    /// digit or as in any menu, presses that button.
+    /// Shows a menu of the hosts that have a button with the given style class. Choosing a
+    /// host, from the menu or by typing its number, presses that host's button.
     private void showHostChooser(String buttonStyleClass) {
         var columns = grid.hostColumns();
         var menu = new ContextMenu();

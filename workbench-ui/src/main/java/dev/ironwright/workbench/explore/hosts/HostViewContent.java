@@ -85,7 +85,8 @@ record HostViewContent(
         return new HostViewContent(cards, packetsInFlight, packetLabels);
     }
 
-    /// Writes a message with its long names shortened, to leave room for its values.
+    /// Returns a text label for the packet's message. Long identifiers are abbreviated, to
+    /// leave room for the field values.
     private static Shape defaultLabel(Packet<?> packet) {
         var messageText = ValueText.formatAsCall(packet.message());
         return textShape(LONG_NAME.matcher(messageText).replaceAll("$1…$2"));

@@ -104,7 +104,8 @@ public final class AnswerInput extends VBox {
         return button;
     }
 
-    /// Selects the answer first, so that typing replaces it if it is wrong.
+    /// Submits the answer in the text field. The text is left selected, so that typing
+    /// replaces it if the answer was wrong.
     private void submitTypedAnswer() {
         focusField();
         answerField.selectAll();

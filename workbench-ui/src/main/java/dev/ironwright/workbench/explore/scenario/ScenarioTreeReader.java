@@ -96,9 +96,9 @@ public final class ScenarioTreeReader {
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));
     }
 
-    /// Rebuilds the full scenario of a saved branch of the exploration tree. The file stores
-    /// only the steps after the branching point, so the earlier steps are copied from
-    /// `previousScenario`.
+    /// Returns the complete scenario for one branch of a saved exploration tree. The file
+    /// stores only `remainingLines`, the lines after the branching point. The steps that lead
+    /// through the first `commonStateCount` states are copied from `previousScenario`.
     private static Scenario branchScenario(
             Scenario previousScenario, int commonStateCount, List<ScenarioLine> remainingLines) {
         var text = new StringBuilder(previousScenario.withLines(List.of()).toText()).append('\n');
@@ -127,10 +127,11 @@ public final class ScenarioTreeReader {
         return Scenario.parse(previousScenario.fileName() + " (saved branch)", text.toString());
     }
 
-    /// Adds a replayed path to the exploration tree, and returns its nodes. Also restores the
-    /// saved notes, selected state and injected faults along the path.
+    /// Adds the states of a replayed scenario to the exploration tree, and returns their
+    /// nodes. Also restores the saved notes, selected state and injected faults.
     ///
-    /// @param sharedNodes the first nodes of the path, which it shares with the previous one
+    /// @param sharedNodes the existing nodes at the start of the path, which it shares with
+    /// the previously added path
     private List<ExplorationNode> addPath(
             OpenedScenario pathScenario, List<ExplorationNode> sharedNodes) {
         if (pathScenario.replayResult().trace().isEmpty()) {

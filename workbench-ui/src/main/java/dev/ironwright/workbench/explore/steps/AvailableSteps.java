@@ -94,8 +94,8 @@ public final class AvailableSteps {
                         .equals(enabledStep.transition().after().hosts().get(hostIndex));
     }
 
-    /// Returns the outcomes of all steps that would still be enabled if the packets that the
-    /// user has blocked were removed from the network.
+    /// Returns the outcomes of the steps that are enabled in a copy of the current state
+    /// without the packets whose delivery the user has blocked.
     private Set<Object> outcomesWithoutBlockedPackets() {
         var state = position.state();
         var unblockedPackets =

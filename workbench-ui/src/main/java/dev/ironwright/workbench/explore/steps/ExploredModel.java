@@ -106,9 +106,9 @@ public final class ExploredModel {
                 });
     }
 
-    /// Returns the successors of a state under enlarged bounds, or an empty list if the model
-    /// fails there. Such a failure must not stop the user from exploring within the normal
-    /// bounds.
+    /// Returns the transitions from a state when the model's bounds are raised, which lets the
+    /// user step beyond them. Returns an empty list if the model throws an error with the
+    /// raised bounds, so that the user can still explore within the normal ones.
     private List<Trace.Transition> successorsBeyondBounds(GlobalState state) {
         try {
             return enlargedExploration.get().successors(state);
@@ -117,9 +117,9 @@ public final class ExploredModel {
         }
     }
 
-    /// Returns a value that identifies a step, so that the same step is recognized under both
-    /// the normal and the enlarged bounds. If these bounds differ, the successor state is not
-    /// included, because it may depend on them.
+    /// Returns a key for matching a step under the model's normal bounds with the same step
+    /// under raised bounds. The key includes the successor state only if the two sets of
+    /// bounds are equal, because that state may depend on them.
     private List<Object> stepKey(Trace.Transition transition) {
         var callFormatter = CallFormatter.of(boundedInstance);
         var stateAfter = transition.after();

@@ -94,7 +94,9 @@ public final class ExplorationTreeReplayer {
         }
     }
 
-    /// Returns a node's interventions for the hosts and packets of a state of the edited model.
+    /// Returns the faults that the user had injected at `oldNode`, such as stopped hosts,
+    /// applied to the hosts and packets of `newState`. That state is the node's counterpart
+    /// after the model was edited.
     private static UserInterventions adaptInterventions(
             ExplorationNode oldNode, GlobalState newState) {
         return InterventionDirectives.parse(

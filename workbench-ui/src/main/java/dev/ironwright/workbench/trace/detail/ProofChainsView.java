@@ -102,8 +102,8 @@ public final class ProofChainsView extends StackPane {
         return cardBox;
     }
 
-    /// Adds a row for each stage of a liveness proof chain, marked as completed, current or
-    /// still to come.
+    /// Adds a row for each of the successive conditions (stages) of a liveness proof, marked
+    /// as completed, current or still to come.
     ///
     /// @param currentStageDetails the node to show below the current stage
     private static void addStages(

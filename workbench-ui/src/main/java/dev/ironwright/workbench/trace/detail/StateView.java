@@ -124,8 +124,8 @@ public final class StateView extends VBox {
         }
     }
 
-    /// Scrolls to the first host or other state panel that the selected step changed, unless
-    /// it is already visible.
+    /// Scrolls to the first panel, such as a host's, whose state the selected step changed.
+    /// Does nothing if that panel is already visible.
     private void revealChangedCard() {
         cardsBox.getChildren().stream()
                 .filter(card -> card.getStyleClass().contains("card-changed"))
@@ -186,8 +186,8 @@ public final class StateView extends VBox {
         return rowsBox;
     }
 
-    /// Returns true if both fields are unchanged, and are nested at the same depth below the
-    /// top level.
+    /// Returns true if both fields are unchanged and have the same nesting depth. Returns
+    /// false for top-level fields.
     private static boolean areUnchangedSiblings(FieldDiff firstField, FieldDiff nextField) {
         return firstField.nestingDepth() > 0
                 && nextField.nestingDepth() == firstField.nestingDepth()

@@ -43,8 +43,9 @@ public record RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> 
         return repeatedRuns;
     }
 
-    /// Finds the block of steps, starting at `startIndex`, whose consecutive repetitions cover the
-    /// most steps. Returns the length of that block.
+    /// Returns the length of the repeating pattern of action names that starts at
+    /// `startIndex`. Of the possible lengths, chooses the one whose consecutive repetitions
+    /// cover the most steps.
     private static int bestPeriod(List<String> stepActionNames, int startIndex) {
         int bestPeriod = 1;
         for (int period = 2; period <= MAX_PERIOD; period++) {

@@ -69,9 +69,9 @@ public final class TraceDivergence {
         return statesByOwner;
     }
 
-    /// Returns true if the state of `ownerName` (a host, or the shared state) differs between the
-    /// two traces. Returns false at once if both values are the same as in the previous step,
-    /// where they were already compared.
+    /// Returns true if the state of `ownerName`, a host or the shared state, differs between
+    /// the two compared traces at the current step. If neither value has changed since the
+    /// previous step, returns false without comparing them again.
     private boolean statesDiffer(String ownerName, Object leftValue, Object rightValue) {
         var previousLeftValue = previousLeftStates.put(ownerName, leftValue);
         var previousRightValue = previousRightStates.put(ownerName, rightValue);

@@ -146,8 +146,9 @@ public record WatchedExpression(String expression, List<String> valuesByStep, St
                 : Optional.ofNullable(value.getClass().getCanonicalName()).orElse("Object");
     }
 
-    /// Returns the variables that an expression can use: each host, `shared`, `ghost` and
-    /// `network`.
+    /// Returns the values of the variables that a watch expression can use, keyed by name.
+    /// There is one for each host's state, and `shared`, `ghost` and `network` for the shared
+    /// variables, ghost variables and packets.
     private static Map<String, Object> variableValues(GlobalState state) {
         var valuesByVariable = new LinkedHashMap<String, Object>();
         state.hosts().forEach(host -> valuesByVariable.put(host.id().toString(), host.state()));

@@ -167,9 +167,9 @@ public final class CondensedSequence {
                     .toList();
         }
 
-        /// Returns true if a packet's arrow is hidden by a collapsed group of steps. That is
-        /// the case if the packet is sent within the group, and either its arrow also ends
-        /// there or it stays in flight until the trace ends.
+        /// Returns true if a message arrow is hidden inside a collapsed group of steps. That
+        /// is the case if the message is sent within the group, and either its arrow ends
+        /// within the same group or it is still in flight when the trace ends.
         private boolean isInsideCollapsedRun(Arrow arrow) {
             return collapsedRuns.stream()
                     .anyMatch(it ->
@@ -191,7 +191,8 @@ public final class CondensedSequence {
                     .toList();
         }
 
-        /// Returns the last row that does not come after a step.
+        /// Returns the index of the last visible diagram row that ends at or before the given
+        /// step. Returns the number of visible rows if `stepIndex` is just past the last step.
         private int rowEndingAtStep(int stepIndex) {
             return stepIndex == fullSequence.rows().size()
                     ? visibleRows.size()

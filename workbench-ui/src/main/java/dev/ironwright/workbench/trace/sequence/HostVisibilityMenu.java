@@ -59,7 +59,8 @@ public final class HostVisibilityMenu extends MenuButton {
         }
     }
 
-    /// Lists the actions of the diagram, the most frequent first.
+    /// Fills the actions menu with one item for each action in the sequence diagram, the most
+    /// frequent first.
     private void fillActionsMenu(SequenceDiagram sequence) {
         var actionNames =
                 sequence.rows().stream()

@@ -39,7 +39,9 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
         return phrases.isEmpty() ? "" : "· " + String.join(", ", phrases);
     }
 
-    /// Adds each distinct status, with its destinations unless it applies to all copies.
+    /// Adds to `phrases` one phrase for each distinct delivery status of a message sent to
+    /// several hosts. A phrase names the destination hosts, unless all destinations have that
+    /// status.
     private void addStatusTexts(List<Route> routesOfMessage, List<String> phrases) {
         var destinationsByStatus = LinkedListMultimap.<String, String>create();
         for (var route : routesOfMessage) {

@@ -66,7 +66,8 @@ public record HistoryDiagram(int clientCount, int eventCount, List<Operation> op
         return of(history.clients().size(), history.events(), -1);
     }
 
-    /// Finds the history in the ghost variables, searching nested records.
+    /// Returns the first history of client operations in the ghost variables, searching nested
+    /// records too.
     private static Optional<History> findHistory(Object ghost) {
         return switch (ghost) {
             case History history -> Optional.of(history);

@@ -112,8 +112,8 @@ final class HostPlacement {
         return subject instanceof DepictedSubject.Host(var hostId, var _) ? hostId.role() : "";
     }
 
-    /// Returns whether the model's picture places any host of a role on a ring. If so, all
-    /// hosts of that role are drawn on the ring.
+    /// Returns whether the model's drawing code requests a circular layout for any host of the
+    /// given role. If so, all hosts of that role are drawn on the circle.
     private boolean isOnRing(String roleName) {
         return !roleName.isEmpty()
                 && sizedSubjects.keySet().stream()
@@ -122,8 +122,8 @@ final class HostPlacement {
                                 requestedPosition(subject).orElse(null) instanceof Place.Ring);
     }
 
-    /// Returns the position that the model's picture specifies for a host or variable, from
-    /// the first state that specifies one.
+    /// Returns the position that the model's drawing code requests for a host or variable. If
+    /// it requests a position in several states, the first state decides.
     private Optional<Place> requestedPosition(DepictedSubject subject) {
         return positionsByState.stream()
                 .flatMap(statePositions ->
@@ -204,8 +204,8 @@ final class HostPlacement {
         return Math.TAU * ringIndex / hostCount;
     }
 
-    /// Places each host or variable in the grid cell that the model's picture specifies. If
-    /// that cell is occupied, the next free cell below is used.
+    /// Places each host or variable in the grid cell that the model's drawing code requests,
+    /// and returns their bounds. If a cell is occupied, the next free cell below it is used.
     private Map<DepictedSubject, Rectangle2D> layOutGrid(
             LayoutGroup group, Map<DepictedSubject, Optional<Place>> statePositions) {
         double cellWidth = group.members.stream().mapToDouble(SizedSubject::width).max().orElse(0);

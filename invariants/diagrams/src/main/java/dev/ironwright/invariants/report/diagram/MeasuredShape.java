@@ -49,9 +49,9 @@ record MeasuredShape(
             }
         }
 
-        /// Returns the key under which the box size for a child of a shape is recorded. All
-        /// children of a row share one key, so that they get the same size. Each child of a
-        /// column has its own key.
+        /// Returns the map key under which the size of a shape's child is stored. Children
+        /// laid out in a row share one key, so that they all get the same size. Children laid
+        /// out in a column each have their own key.
         private static String sizeKeyOfChild(String sizeKey, Shape shape, int childIndex) {
             return sizeKey + "/" + (shape.form() == Shape.Form.ROW ? "" : childIndex);
         }

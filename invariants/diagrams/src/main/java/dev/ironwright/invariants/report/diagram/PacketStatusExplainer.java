@@ -72,8 +72,9 @@ record PacketStatusExplainer(ManualExecution execution) {
                 : "blocked until step " + TraceTree.displayNumber(releaseRow);
     }
 
-    /// Returns the earliest refusal of a packet that is still refused at the end. A later one,
-    /// such as for an outdated term, would hide why the packet had no effect when it mattered.
+    /// Returns the first reason that the receiver gave for rejecting a packet, or empty if it
+    /// no longer rejects the packet at step `lastRow`. The first reason is used because later
+    /// ones, such as the packet being outdated, would hide the original cause.
     private Optional<PacketRefusal> findFirstRefusal(Packet<?> packet, int sendRow, int lastRow) {
         return IntStream.rangeClosed(sendRow, lastRow)
                 .filter(_ -> execution.refusalFinder().apply(lastRow).containsKey(packet))

@@ -62,7 +62,9 @@ public final class SequenceDiagramBuilder {
     private final List<DiagramRow> rows = new ArrayList<>();
     private final List<Arrow> arrows = new ArrayList<>();
 
-    /// Creates a builder. `omitsSteps` means that the trace omits some steps.
+    /// Creates a builder for the sequence diagram of a trace.
+    ///
+    /// @param omitsSteps whether the trace contains only some of the steps of the execution
     private SequenceDiagramBuilder(
             Trace trace,
             Instance instance,
@@ -167,8 +169,8 @@ public final class SequenceDiagramBuilder {
                 .isPresent();
     }
 
-    /// Ends the arrow of a packet that the user has dropped, so that its retransmission gets a new
-    /// one.
+    /// Ends the arrow of a packet that the user dropped before it was sent again in step
+    /// `resendRow`. The resent packet then gets its own arrow.
     private void endDroppedCopy(Packet<?> packet, int resendRow) {
         oldestInFlight(packet, 0)
                 .filter(it ->
@@ -332,7 +334,8 @@ public final class SequenceDiagramBuilder {
                 && !(omitsSteps && sentPacket.sendRow == 0);
     }
 
-    /// Returns the lane of a host. Hosts outside the trace share the last lane.
+    /// Returns the index of a host's column in the sequence diagram. All hosts that are not
+    /// part of the trace share one extra column at the end.
     private int laneOf(HostId host) {
         int laneIndex = hostIds.indexOf(host);
         if (laneIndex < 0) {

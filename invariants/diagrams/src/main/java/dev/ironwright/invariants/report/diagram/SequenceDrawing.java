@@ -368,7 +368,8 @@ public record SequenceDrawing(
         }
     }
 
-    /// Shortens a host's name, keeping the number that distinguishes it from others of its role.
+    /// Truncates a host name such as `replica2` to fit in `maxWidth`, keeping its trailing
+    /// digits.
     private static String abbreviateHostName(String hostName, double maxWidth) {
         var roleName = hostName.replaceFirst("\\d+$", "");
         var hostNumber = hostName.substring(roleName.length());

@@ -102,7 +102,8 @@ final class SequenceRowLayouter {
                 rowTopY, cursorY, titles, List.copyOf(captions), List.copyOf(wires), notes);
     }
 
-    /// Places a note below the row's messages, next to its lifeline if it has one.
+    /// Places a note below the message arrows of the current step. A note about a host is
+    /// placed next to that host's lifeline.
     private SequenceLayout.PlacedNote placeNote(DiagramEvents.EventNote note) {
         SequenceLayout.Label label;
         if (note.laneIndex() < 0) {
@@ -261,9 +262,10 @@ final class SequenceRowLayouter {
         cursorY = bottomY + 3;
     }
 
-    /// Returns the points of an arrow from the end of its horizontal segment onwards.
+    /// Returns the points that end a message arrow, starting where its horizontal segment ends
+    /// on the receiver's side.
     ///
-    /// @param segmentY the y coordinate of that segment
+    /// @param segmentY the y coordinate of the horizontal segment
     private List<Point2D> arrowTailPoints(Route route, double segmentY) {
         var arrow = route.arrow();
         double lifelineX = grid.lifelineX(arrow.receiverLane());

@@ -158,7 +158,8 @@ final class SequenceSourceExporter {
         return textBeforeStep.append(textAfterStep).toString();
     }
 
-    /// Formats a note over a lane, or over all lanes for a step without a host.
+    /// Returns the diagram source text for a note over one participant, or over all
+    /// participants if `laneIndex` is negative.
     private String formatNote(int laneIndex, String text) {
         int lastIndex = sequence.lanes().size() - 1;
         return laneIndex < 0 && lastIndex > 0

@@ -144,8 +144,8 @@ final class SingleStateLayout {
         return Objects.requireNonNull(boundsByHost.get(host));
     }
 
-    /// Returns whether a packet travels between hosts of one role that are stacked in a
-    /// left-aligned column.
+    /// Returns whether a packet's sender and receiver have the same role and are drawn one
+    /// above the other in a left-aligned column.
     private boolean isWithinColumn(DepictedSubject.Packet packet) {
         return packet.source().role().equals(packet.destination().role())
                 && hostLabels.stream()

@@ -206,8 +206,8 @@ final class TraceHtmlExporter {
                 .formatted(fieldNameHtml, oldValueHtml, valueHtml);
     }
 
-    /// Returns each host's state, and the shared, ghost and environment variables, keyed by
-    /// display name.
+    /// Returns the parts of a state, keyed by display name: each host's state, the shared
+    /// variables, the ghost variables, and the state of the faults and clocks.
     private static Map<String, ValueTree> variablesByName(StateSnapshot state) {
         var variables = new LinkedHashMap<>(state.statesByHost());
         state.sharedVariables().ifPresent(it -> variables.put("shared variables", it));

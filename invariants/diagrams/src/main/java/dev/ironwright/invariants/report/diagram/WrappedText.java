@@ -42,7 +42,9 @@ record WrappedText(List<String> lines, double width) {
         return new WrappedText(lines, width);
     }
 
-    /// Returns the end of the longest substring that fits, which has at least one character.
+    /// Returns the exclusive end index of the longest substring that starts at `lineStart` and
+    /// fits in `maxWidth`. The substring includes at least one character, even if that
+    /// character is too wide.
     private static int lastFittingIndex(
             String text, int lineStart, double fontSize, double maxWidth) {
         double width = 0;

@@ -86,8 +86,8 @@ final class DiagramFieldSelector {
                 .toList();
     }
 
-    /// Counts the distinct projections of the states onto the chosen fields, stopping at
-    /// `limit + 1`.
+    /// Returns the number of distinct states when only `chosenFields` are compared. Stops
+    /// counting at `maxNodeCount + 1`.
     private int countNodes(List<String> chosenFields, int maxNodeCount) {
         var distinctProjections = new HashSet<Map<String, ValueTree>>();
         for (var fieldValues : fieldValuesByState) {

@@ -38,7 +38,8 @@ final class GlobalStateGraphs {
                 && !(countingReport.verdict() instanceof Verdict.Failed);
     }
 
-    /// Counts the states again without claims, so that no violation ends the search early.
+    /// Repeats the report's search without checking any claims or deadlocks, so that it counts
+    /// the states without stopping at a violation. Returns the new report.
     private static Report recountStates(Report report) {
         var plan =
                 Plan.DEFAULT

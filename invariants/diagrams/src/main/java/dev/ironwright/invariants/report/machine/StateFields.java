@@ -45,8 +45,8 @@ final class StateFields {
         return valuesByPath;
     }
 
-    /// Returns the packets of a state as text, one element per copy, in the order of the
-    /// state's network.
+    /// Returns the packets in flight in a state as a list of strings, in their stored order. A
+    /// duplicated packet appears once per copy.
     private static ValueTree packetsAsTree(GlobalState state) {
         return new ValueTree.Sequence(
                 state.network().stream()

@@ -61,8 +61,9 @@ final class PendingPackets {
         return Sets.union(deliverablePackets, unreadPackets).immutableCopy();
     }
 
-    /// Returns whether no `Receive` action handles the packet's message type. Examples are
-    /// votes that are read together from an inbox, and replies that only invariants inspect.
+    /// Returns true if no `Receive` action handles the packet's message type, so that the
+    /// packet is never delivered individually. For example, votes may only be read together
+    /// from the inbox, and replies may only be read by invariants.
     private boolean staysInInbox(Packet<?> packet) {
         return instance.model().actions().stream()
                 .filter(action -> Receive.class.isAssignableFrom(action.record()))

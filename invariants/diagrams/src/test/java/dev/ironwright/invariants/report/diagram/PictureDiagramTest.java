@@ -85,7 +85,8 @@ class PictureDiagramTest {
                 .within(Map.of("hosts", String.valueOf(hosts), "place", place), Optional.empty());
     }
 
-    /// Returns a state in which every host has sent each word to every host.
+    /// Returns a state with one packet in flight for each combination of sender, receiver and
+    /// string in `words`.
     private static GlobalState state(Instance instance, String... words) {
         var packets = new ArrayList<Packet<?>>();
         for (var from : instance.hosts()) {

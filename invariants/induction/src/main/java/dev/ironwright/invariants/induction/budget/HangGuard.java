@@ -51,7 +51,8 @@ public final class HangGuard {
         }
     }
 
-    /// Returns true when the task ends, or false if it is abandoned.
+    /// Waits for a task, deferring any interrupt until the wait is over. Returns true if the
+    /// task finished, and false if the wait was given up first.
     private boolean awaitUninterruptibly(Future<?> task) {
         try {
             return Watchdog.await(task, this::shouldKeepWaiting);

@@ -149,9 +149,10 @@ public final class RelevanceAnalysis {
                         valueOrMessage(factId), valueOrMessage(otherFactId), ignoredPaths);
     }
 
-    /// Returns whether the counterexample survives every replacement of one value or packet
-    /// (`factId`) by one of `replacementFactIds`. Replacements that were accepted earlier are
-    /// tried in combination. On success, these replacements are accepted too.
+    /// Tests whether one value or packet (`factId`) is irrelevant to a counterexample. Returns
+    /// true, and records the replacements, if the violation remains when it is replaced by
+    /// each of `replacementFactIds`. Each replacement is tested in combination with all those
+    /// recorded earlier.
     private boolean tryReplacing(int factId, List<Integer> replacementFactIds) {
         var combinedReplacements = new LinkedHashMap<>(acceptedReplacements);
         combinedReplacements.put(factId, replacementFactIds);

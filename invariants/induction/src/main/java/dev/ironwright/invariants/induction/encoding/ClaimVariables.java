@@ -114,9 +114,9 @@ final class ClaimVariables {
                         ImmutableIntArray.copyOf(stateSpace.factIdsOf(slot))));
     }
 
-    /// Returns, for each host, the packets that can be in its inbox. Throws for a
-    /// non-duplicating network, whose inboxes count copies, because the encoding treats an
-    /// inbox as a set.
+    /// Returns, for each host, the packets of the given message type that can be in its inbox.
+    /// Throws if the network is non-duplicating, because the number of copies of a packet then
+    /// matters, and the encoding represents an inbox as a set.
     private List<PacketGroup> possibleInboxes(Class<?> messageType) {
         var network = stateSpace.instance().setup().network();
         if (network.consumes()) {
@@ -194,8 +194,9 @@ final class ClaimVariables {
                 : countAssignments(slotCountsByVariable, new BitSet());
     }
 
-    /// Counts the assignments to a claim's remaining quantified variables. A state variable
-    /// that is already in `boundSlots` has a fixed value, so it does not multiply the count.
+    /// Returns the number of ways to assign values to the given quantified variables of a
+    /// claim. `boundSlots` holds the state variables whose values are already chosen; each of
+    /// those offers only one choice.
     private static double countAssignments(
             List<Multiset<Integer>> slotCountsByVariable, BitSet boundSlots) {
         if (slotCountsByVariable.isEmpty()) {

@@ -226,9 +226,9 @@ public final class InvariantInferrer {
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    /// Samples the reachable states of the model at different bounds. Returns empty if a
-    /// sampled state violates a property, because lemmas must not be learned from an unsafe
-    /// instance.
+    /// Returns a sample of the reachable states of another instance of the model. Returns
+    /// empty if a sampled state violates a property, because lemmas must not be learned from
+    /// an unsafe instance.
     private Optional<StateSample> sampleIfSafe(Instance otherInstance) {
         var sample = new StateSample(otherInstance);
         if (sample.violationTrace().isEmpty()) {
@@ -253,8 +253,9 @@ public final class InvariantInferrer {
                 sample.instance(), sample.stateCount(), sample.isComplete(), violatedClaims);
     }
 
-    /// Extends the lemmas to larger instances, prunes them, and validates them at other
-    /// bounds. Each phase publishes a valid result, so a timeout loses only improvements.
+    /// Adapts the inferred lemmas to larger instances of the model, removes unneeded lemmas,
+    /// and tests the rest on further instances. A valid result is stored after each phase, so
+    /// that a timeout does not lose it.
     private void generalizeLemmas(
             LemmaGeneralizer.InductiveLemmas firstResult,
             List<Supplier<InvariantStrengthening>> richerSearches) {

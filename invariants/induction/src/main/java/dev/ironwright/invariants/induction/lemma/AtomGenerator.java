@@ -179,8 +179,8 @@ final class AtomGenerator {
         }
     }
 
-    /// Returns the extra cost of comparing two numeric terms, or -1 if lemmas may not contain
-    /// this comparison.
+    /// Returns the complexity penalty for comparing two numeric terms in a candidate lemma, or
+    /// -1 if the comparison is not allowed.
     private int comparisonCost(Term leftTerm, Term rightTerm) {
         if (!leftTerm.isNumber() || !rightTerm.isNumber()) {
             return -1;
@@ -259,7 +259,8 @@ final class AtomGenerator {
                 && TermGenerator.isAssignable(rightTerm.type(), leftTerm);
     }
 
-    /// Returns false if two terms hold hosts of different roles.
+    /// Returns true if two terms may refer to hosts of the same role, or if the roles of
+    /// either term are unknown.
     private boolean mayShareRole(Term leftTerm, Term rightTerm) {
         var leftRoles = hostRoles(leftTerm);
         var rightRoles = hostRoles(rightTerm);

@@ -84,8 +84,9 @@ public final class Lemma {
                 });
     }
 
-    /// Groups the values of one quantified variable into classes that the lemma cannot tell
-    /// apart. Values are omitted if they falsify a literal that reads no other variable.
+    /// Partitions the values of one quantified variable into classes that the lemma cannot
+    /// distinguish, and returns the value indices of each class. A value is omitted if it
+    /// alone, regardless of the other variables, makes one of the lemma's literals false.
     private Collection<BitSet> equivalenceClasses(int variableIndex, VariableRange axis) {
         var binding = signature.binding();
         var singleVariableLiterals = new ArrayList<Literal>();
@@ -109,8 +110,8 @@ public final class Lemma {
         return classesByTermValues.values();
     }
 
-    /// Returns whether all literals hold. Does not short-circuit, so that a helper method
-    /// that throws is detected.
+    /// Returns whether all the given literals hold. Evaluates every literal, even after a
+    /// false one, so that an exception from a model method in any literal is detected.
     private boolean allHold(List<Literal> selectedLiterals) {
         boolean allLiteralsHold = true;
         for (var literal : selectedLiterals) {

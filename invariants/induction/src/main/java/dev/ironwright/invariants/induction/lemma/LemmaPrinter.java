@@ -53,8 +53,9 @@ public final class LemmaPrinter {
                         .toList();
     }
 
-    /// Returns the sort key that orders the literals in a printed lemma. Comparisons of host
-    /// ids come first, because they only say which hosts and packets the lemma is about.
+    /// Returns the sort key of a literal in a printed lemma. Comparisons of host ids sort
+    /// first, because they select the hosts and packets to which the rest of the lemma
+    /// applies.
     private static int printOrder(Lemma.Literal literal) {
         if (literal.atom().testTerm().arguments().stream()
                 .allMatch(it -> it.hasType(HostId.class))) {

@@ -138,9 +138,9 @@ final class LemmaSignature {
                 new HashSet<>());
     }
 
-    /// Returns a lookup table for each quantified variable. The variable's values that come
-    /// from the host state or packet with id `f` have the indices `table[f]` to `table[f + 1]
-    /// - 1`.
+    /// Returns one offset table for each quantified variable. A variable's possible values are
+    /// numbered, and are grouped by the host state or packet that they come from. The group
+    /// for the host state or packet with id `f` runs from `table[f]` to `table[f + 1] - 1`.
     private int[][] valueOffsets(FactTable facts) {
         var startIndices = new int[sorts.size()][facts.size() + 1];
         for (int variableIndex = 0; variableIndex < startIndices.length; variableIndex++) {

@@ -327,8 +327,10 @@ final class TermGenerator {
         }
     }
 
-    /// Returns whether a list always has one element per host of a role, so that it can be
-    /// indexed by host number. `indexTerm` is the term for that number.
+    /// Returns whether the list `listTerm` always has one element for each host of a role, so
+    /// that it can be indexed by host.
+    ///
+    /// @param indexTerm a term for the index of a host within that role
     private boolean hasOneElementPerHost(Term listTerm, Term indexTerm) {
         var hostIds = possibleValues(indexTerm.arguments().getFirst());
         return possibleValues(listTerm).stream()
@@ -339,8 +341,8 @@ final class TermGenerator {
                                                 == ((List<?>) listValue).size()));
     }
 
-    /// Adds the term `list.get(index - base)`, with its bounds checks. `indexBase` is 0 or 1, for
-    /// zero-based or one-based indexing.
+    /// Adds the term `list.get(index - indexBase)`, with its bounds checks. `listAndIndex`
+    /// holds the terms for `list` and `index`, and `indexBase` is 0 or 1.
     private void addListElementTerm(List<Term> listAndIndex, int indexBase) {
         var indexTerm = listAndIndex.get(1);
         var offsetCode = indexBase == 0 ? "" : " - 1";
@@ -368,9 +370,11 @@ final class TermGenerator {
         return TypeToken.of(expectedType).wrap().isSupertypeOf(TypeToken.of(term.type()).wrap());
     }
 
-    /// Adds a term for each call of a model's helper method with type-correct arguments from
-    /// `candidateArguments`, up to a limit. `receiver` is empty for a static method, and otherwise
-    /// holds the object to call it on.
+    /// Adds terms that call one of the model's helper methods, one for each well-typed choice
+    /// of arguments from `candidateArguments`, up to a limit.
+    ///
+    /// @param receiver the term on which to call the method, or an empty list for a static
+    /// method
     private void addCallTerms(Method method, List<Term> receiver, List<Term> candidateArguments) {
         var choicesByArgument = new ArrayList<List<Term>>();
         receiver.forEach(term -> choicesByArgument.add(List.of(term)));

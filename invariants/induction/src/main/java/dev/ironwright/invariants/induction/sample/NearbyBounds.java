@@ -32,7 +32,7 @@ public record NearbyBounds(Instance baseInstance) {
 
     private static final int MAX_LARGER_INSTANCES = 5;
 
-    /// Returns the instances in which one bound is raised by one.
+    /// Returns larger instances of the model, each with one size parameter increased by one.
     private List<Instance> largerInstances() {
         return instantiateAll(
                         adjustableBoundNames().stream()

@@ -113,10 +113,12 @@ final class StepEncoding {
                 space.factIdsOf(slot).map(factId -> literalsAfter[factId]).toArray());
     }
 
-    /// Encodes how a step changes the packets in flight. Each packet has zero, one or "at
-    /// least two" copies, and receiving one of "at least two" leaves one. The presence of a
-    /// packet after the step is exact. The presence of a second copy is exact if there was
-    /// none before.
+    /// Adds clauses that describe how a step changes the packets in flight. Each packet has
+    /// two literals: "at least one copy" and "at least two copies".
+    ///
+    /// Higher counts are not represented, so receiving a duplicated packet is assumed to leave
+    /// one copy. Only the second literal can be inexact after the step, and only if the packet
+    /// was already duplicated.
     private void encodePackets() {
         var sendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
         var doubleSendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
@@ -199,9 +201,9 @@ final class StepEncoding {
                 Arrays.stream(transitions.stream().mapToInt(this::encodeTransition).toArray()));
     }
 
-    /// Adds redundant clauses which say that a state variable's new value implies one of the
-    /// old values that lead to it. They let the solver rule out many values by propagation
-    /// instead of trying each one.
+    /// Adds redundant clauses that speed up the solver. For each new value of the state
+    /// variable `slot`, a clause requires one of the old values that can lead to it. The
+    /// solver can then rule out values by unit propagation instead of trying each one.
     private void encodePredecessorValues(
             int chosenLiteral, int slot, Multimap<Integer, Integer> sourcesByNewValue) {
         if (redundantClauseCount > MAX_REDUNDANT_CLAUSES) {
@@ -374,9 +376,10 @@ final class StepEncoding {
                 !truthValue);
     }
 
-    /// Returns a literal that is true exactly if state variable `slot` has one of the given
-    /// values, before or after the step. Assigning the literal either way narrows the
-    /// variable's values by unit propagation.
+    /// Returns a literal that is true if and only if the state variable `slot` has one of the
+    /// given values. `isAfterStep` selects the state after the step instead of the state
+    /// before it. Whether the literal is set to true or false, unit propagation excludes the
+    /// values that contradict it.
     private int membershipLiteral(int slot, BitSet valueFactIds, boolean isAfterStep) {
         int[] factLiterals = isAfterStep ? literalsAfter : literalsBefore;
         if (valueFactIds.cardinality() == 1) {

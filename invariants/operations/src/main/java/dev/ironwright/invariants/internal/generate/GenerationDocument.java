@@ -109,9 +109,9 @@ final class GenerationDocument {
         return buildResult(Status.MODEL_FAILED, Sentence.bad("Error: ", error.what() + "."));
     }
 
-    /// Builds the result for code that does not compile or differs from the model. The model
-    /// check's verdict is put in the report's body, so that the report does not end with
-    /// "Holds".
+    /// Builds the result for generated code that does not compile or does not behave like the
+    /// model. The model checker's verdict goes in the body of the report, so that a report of
+    /// failure does not end with "Holds".
     private GenerationResult rejectedResult(String headline, String cause) {
         out.addText(verdictSentence.toString());
         return buildResult(

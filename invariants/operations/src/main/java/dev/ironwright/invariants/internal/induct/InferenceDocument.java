@@ -117,7 +117,8 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                         }));
     }
 
-    /// Returns a remark for the verdict if a property is violated at other bounds.
+    /// Returns a suffix for the verdict that names other model parameters at which a property
+    /// is violated, or an empty string if there are none.
     private String otherBoundsRemark(List<InferenceOutcome.Exploration> explorations) {
         return explorations.stream()
                 .filter(it ->

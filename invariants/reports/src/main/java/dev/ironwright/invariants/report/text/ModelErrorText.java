@@ -54,7 +54,8 @@ public final class ModelErrorText {
                 .orElseGet(() -> classAndMemberName(errorSite));
     }
 
-    /// Names the class and member, for use when the sources are unavailable.
+    /// Formats the location of an error as `Class.member`, for use when the source file is
+    /// unavailable.
     private static String classAndMemberName(Mistake.Site errorSite) {
         var className =
                 errorSite.type().substring(errorSite.type().lastIndexOf('.') + 1).replace('$', '.');

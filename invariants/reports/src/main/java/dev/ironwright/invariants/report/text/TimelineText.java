@@ -36,7 +36,8 @@ final class TimelineText {
         return lines;
     }
 
-    /// Assigns a column to each event, leaving room for the label of every operation.
+    /// Returns the character column at which each event is printed, leaving room for each
+    /// operation's label between its call and its return.
     private static List<Integer> assignColumns(List<Event> events) {
         var eventColumns = new ArrayList<Integer>();
         for (int i = 0; i < events.size(); i++) {

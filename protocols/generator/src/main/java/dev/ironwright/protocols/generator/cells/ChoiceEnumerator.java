@@ -50,7 +50,8 @@ final class ChoiceEnumerator {
         return chosenIndexes.get(choicePointIndex++);
     }
 
-    /// Advances to the next combination of choices. Returns false if none is left.
+    /// Advances to the next combination of nondeterministic choices. Returns false if all
+    /// combinations have been tried.
     private boolean advanceToNextCombination() {
         while (!chosenIndexes.isEmpty() && chosenIndexes.getLast() + 1 >= optionCounts.getLast()) {
             chosenIndexes.removeLast();

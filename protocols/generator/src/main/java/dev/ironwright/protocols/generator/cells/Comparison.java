@@ -131,9 +131,9 @@ public final class Comparison {
         return translator.translateNonNull(input);
     }
 
-    /// Checks that the generated action ignores messages that it does not read. Adds messages
-    /// that the action's `reads` filter rejects to the inbox, and expects the same result as
-    /// before.
+    /// Checks that a generated action ignores irrelevant messages. Adds messages that
+    /// `inboxAction.reads` rejects to the test case's inbox, runs the generated code, and
+    /// expects `expectedResult`.
     private <M extends Message> void compareWithIrrelevantMessages(
             Cell testCase, ReadInbox<?, M> inboxAction, ActionResult expectedResult) {
         var messageType = actionTypeOf(testCase).message().orElseThrow();
@@ -240,7 +240,7 @@ public final class Comparison {
                 : expectedResult.equals(actualResult);
     }
 
-    /// Returns whether both lists contain the same moves, in any order.
+    /// Returns whether both lists contain the same transitions, in any order.
     private boolean areSameTransitions(
             List<ActionResult.Transition> expectedTransitions,
             List<ActionResult.Transition> actualTransitions) {

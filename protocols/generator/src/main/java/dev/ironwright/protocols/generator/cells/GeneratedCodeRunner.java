@@ -130,8 +130,9 @@ final class GeneratedCodeRunner {
         return methodName;
     }
 
-    /// Returns the arguments that a generated host's constructor needs besides the state,
-    /// keyed by type: the host's `Local`, a new `Outbox` and the model's bounds.
+    /// Returns the arguments for the constructor of a generated host class, other than the
+    /// host's state, keyed by type. They are a `Local` with the host ids, a new `Outbox` for
+    /// sent messages, and the model's bounds.
     private Map<Class<?>, Object> constructorDependencies(HostId host) {
         var dependencies = new HashMap<Class<?>, Object>();
         var translatedHostId = translator.translateNonNull(host);
@@ -210,8 +211,8 @@ final class GeneratedCodeRunner {
     }
 
     /// Merges the results of running an action once for each combination of nondeterministic
-    /// choices. Returns the first run that was skipped or threw, or else the transitions of
-    /// all runs.
+    /// choices. If the action was disabled or threw in some run, returns the first such
+    /// result. Otherwise returns the transitions of all runs.
     private static ActionResult mergeResults(List<ActionResult> results) {
         if (results.size() == 1) {
             return results.getFirst();

@@ -44,8 +44,7 @@ final class GeneratedHostClass {
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    /// Returns whether the field is non-final. If the state is not a record, the host's only
-    /// non-final field holds it.
+    /// Returns whether the field is not final.
     private static boolean isMutable(Field field) {
         return !Modifier.isFinal(field.getModifiers());
     }
@@ -55,9 +54,9 @@ final class GeneratedHostClass {
         return field::get;
     }
 
-    /// Returns a function that reads the named state component from a generated host. The
-    /// function calls the accessor, or reads the field if an action method has the accessor's
-    /// name.
+    /// Returns a function that reads the named state variable from an instance of the
+    /// generated host class. The function calls the variable's accessor. If there is none,
+    /// because an action method has that name, it reads the field directly.
     private ComponentReader componentReader(String componentName) {
         var accessor =
                 Arrays.stream(hostType.getMethods())

@@ -166,8 +166,8 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
         return null;
     }
 
-    /// Returns the overflow-checking method that replaces the expression's operator or cast,
-    /// or "" if no check is needed.
+    /// Returns the name of the overflow-checking method to call in place of the expression's
+    /// operator or cast. Returns an empty string if no check is needed.
     private String checkedMethodFor(TreePath path) {
         if (!overflowAnalysis.isIntegral(path)
                 || overflowAnalysis.isWrapAroundIntended(path)
@@ -226,7 +226,8 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
         };
     }
 
-    /// Replaces the unary or cast expression being visited with the call `method(operand)`.
+    /// Replaces the unary or cast expression being visited with a call that passes `operand`
+    /// to the method named `checkedMethodName`. Always returns null.
     private @Nullable Void replaceWithCall(String checkedMethodName, ExpressionTree operand) {
         edits.add(
                 new TextEdit(
@@ -339,8 +340,8 @@ final class OverflowCheckRewriter extends TreePathScanner<@Nullable Void, @Nulla
         return null;
     }
 
-    /// Returns the type of an arithmetic operation on two operands, treating `float` as
-    /// `double`.
+    /// Returns the result type of an arithmetic operation on operands of the given types.
+    /// Returns `DOUBLE` where Java's result would be `float`.
     private static TypeKind promotedType(TypeKind leftType, TypeKind rightType) {
         var operandTypes =
                 Set.of(leftType).contains(rightType)

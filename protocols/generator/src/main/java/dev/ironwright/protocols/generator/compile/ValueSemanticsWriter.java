@@ -78,7 +78,9 @@ final class ValueSemanticsWriter extends TreePathScanner<@Nullable Void, @Nullab
         return super.visitBinary(tree, null);
     }
 
-    /// Returns true if an operand of `==` may be one of several equal objects.
+    /// Returns true if an operand of `==` should be compared by value rather than by identity.
+    /// That applies to all objects except enum constants, `Class` objects, and `this` inside
+    /// an `equals` method.
     private boolean isValue(ExpressionTree operand) {
         if (isNamed(operand, "this") && isInEquals()) {
             return false;
@@ -165,7 +167,8 @@ final class ValueSemanticsWriter extends TreePathScanner<@Nullable Void, @Nullab
         }
     }
 
-    /// Returns true if a functional interface's first type argument is this non-generic class.
+    /// Returns true if `type` is not generic and is the first type argument of `functionType`,
+    /// as `String` is in `Function<String, Integer>`.
     private static boolean takesExactly(@Nullable TypeMirror functionType, TypeElement type) {
         return functionType instanceof DeclaredType function
                 && function.getTypeArguments().stream()
@@ -196,8 +199,9 @@ final class ValueSemanticsWriter extends TreePathScanner<@Nullable Void, @Nullab
         return type == null || !hasDeterministicHash(type, new HashSet<>());
     }
 
-    /// Returns true if no value of the type contains an object with an identity hash code. Leaving
-    /// such calls unchanged preserves a server's code digest.
+    /// Returns true if the hash codes of the type's values are known not to depend on object
+    /// identity. Calls that hash such values are not rewritten, so the checksum of the
+    /// generated server code stays the same.
     private static boolean hasDeterministicHash(TypeMirror type, Set<String> visitedTypes) {
         if (!(type instanceof DeclaredType declaredType
                 && declaredType.asElement() instanceof TypeElement element)) {

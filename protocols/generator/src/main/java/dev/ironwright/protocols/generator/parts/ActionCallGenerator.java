@@ -86,8 +86,8 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
         return condition;
     }
 
-    /// Generates a call of the action, wrapped in a call of `resultHandlerName`, which handles the
-    /// action's result.
+    /// Generates an expression that calls the action's method and passes its result to the
+    /// method named `resultHandlerName`.
     private String wrapCall(
             String resultHandlerName,
             ActionText actionText,

@@ -76,8 +76,8 @@ final class BracketDepths {
         return pieces;
     }
 
-    /// Returns whether the index `toIndex` is inside type arguments, as the comma in `Map<String,
-    /// Integer>` is.
+    /// Returns whether `toIndex` is inside type arguments, like the comma in `Map<String,
+    /// Integer>`. Only the angle brackets from `fromIndex` onwards are counted.
     private static boolean isInTypeArguments(String text, int fromIndex, int toIndex) {
         var precedingText = text.substring(fromIndex, toIndex);
         return precedingText.chars().filter(c -> c == '<').count()

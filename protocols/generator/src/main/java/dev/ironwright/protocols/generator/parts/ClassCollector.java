@@ -84,8 +84,8 @@ final class ClassCollector {
         }
     }
 
-    /// Returns, for each server role, the generator of the adapter class that connects the
-    /// role's host class to the server runtime.
+    /// Returns one source generator for each role that runs as a server. Each generates the
+    /// adapter class through which the server runtime calls that role's code.
     private List<HostAdapterFile> serverAdapters() {
         return hostClasses.stream()
                 .filter(host -> serverFile.isServerRole(host.role()))
@@ -172,7 +172,8 @@ final class ClassCollector {
                 + typeNames.table().usedSymbols().size();
     }
 
-    /// Marks the model types that the generator's own code refers to.
+    /// Marks the model types that generated boilerplate code refers to, such as the hosts'
+    /// state types, so that they are included in the generated project.
     private void markTypesUsedByTemplates() {
         var classes = new ArrayList<Class<?>>();
         roles().forEach(role -> classes.add(role.state().type()));

@@ -240,8 +240,9 @@ final class CodecExpressions {
         };
     }
 
-    /// Returns the suffix of a type's read and write methods, and registers the type so that
-    /// those methods are generated later.
+    /// Returns the name suffix of the methods that serialize a type, such as `Vote` for
+    /// `readVote` and `writeVote`. Also registers the type, so that those methods are
+    /// generated later.
     private String methodSuffix(TypeToken<?> type) {
         var typeName = shortClassName(type.getRawType());
         if (typeName.equals(messageTypes.rootInterfaceName())) {

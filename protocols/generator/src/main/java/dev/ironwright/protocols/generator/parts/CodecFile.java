@@ -307,8 +307,8 @@ final class CodecFile {
         return List.of(writeMethod, readMethodCode);
     }
 
-    /// Generates the write and read methods of a record whose last component is omitted from
-    /// the encoding while it is empty.
+    /// Generates the methods that serialize and deserialize a record whose last component is a
+    /// map. That map is written only if it is not empty.
     private List<String> extendedRecordMethods(TypeToken<?> type, String methodSuffix) {
         var components = CodecTypes.components(type);
         var writeStatements = new ArrayList<String>();

@@ -248,8 +248,8 @@ record HostAdapterFile(
                         inboxMessageTypes().isEmpty() ? "" : " || isRead");
     }
 
-    /// Generates the statements that store a received packet in the host's inbox. A packet is
-    /// stored only if some `ReadInbox` action reads its message type.
+    /// Generates the statements that store a received packet in the host's inbox. The packet
+    /// is stored only if one of the host's actions reads messages of that type from the inbox.
     private String storeReceivedPacketCode() {
         if (inboxMessageTypes().isEmpty()) {
             return "";
@@ -271,7 +271,8 @@ record HostAdapterFile(
                 .formatted(isReadCondition);
     }
 
-    /// Generates a call of each `Receive` action that accepts the message type.
+    /// Generates a call of each of the host's actions that handles received messages of the
+    /// given type.
     private List<String> receiveCalls(Class<?> messageType) {
         return hostCode.actions().stream()
                 .filter(action -> Receive.class.isAssignableFrom(actionTypeOf(action).record()))

@@ -92,8 +92,9 @@ final class HostFile {
         return String.join("\n", doc.comment()) + "\npublic final class " + role.host() + " {\n";
     }
 
-    /// Returns the generated constructor's parameters other than the state: the `Local` and,
-    /// if needed, the `Outbox` and the bounds.
+    /// Returns the fields of the generated host class that do not hold its state. These are
+    /// the `Local` with the host ids and, if needed, the `Outbox` for sent messages and the
+    /// model's bounds.
     private List<GeneratedField> dependencyFields() {
         var dependencyFields = new ArrayList<GeneratedField>();
         dependencyFields.add(new GeneratedField("Local", role.at(), List.of()));

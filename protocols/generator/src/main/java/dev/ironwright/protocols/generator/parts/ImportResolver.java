@@ -68,7 +68,8 @@ final class ImportResolver {
                         .collect(Collectors.joining("", "", "\n"));
     }
 
-    /// Returns the canonical name of the type that a simple name refers to, if any.
+    /// Returns the canonical name that `file` must import in order to use the simple type name
+    /// `name`. Returns empty if the type is unknown or needs no import.
     private Optional<String> typeNamed(String name, String file) {
         var modelType = layout.modelSource().type(name);
         if (modelType.isPresent()) {
@@ -85,7 +86,9 @@ final class ImportResolver {
                         .or(() -> Optional.ofNullable(additionalImports.get(name)));
     }
 
-    /// Returns whether the type is nested in the file, and used there only within its parent.
+    /// Returns whether the file can use the type's simple name without an import. That is the
+    /// case if the type is nested in a class of this file, and the file uses it only inside
+    /// that class.
     private boolean isInScopeThroughout(Declared type, String file) {
         var name = layout.qualifiedName(type);
         var parentPrefix = name.substring(0, name.lastIndexOf('.') + 1);

@@ -29,7 +29,8 @@ final class JavaLineWrapper {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Returns the offsets of the comments that span lines, which cannot be wrapped line by line.
+    /// Returns the character ranges of the multi-line comments in the code. Such comments
+    /// cannot be wrapped one line at a time.
     private static RangeSet<Integer> multiLineComments(String code) {
         RangeSet<Integer> offsets = TreeRangeSet.create();
         for (var token : code.contains("/*") ? Tokens.all(code) : List.<Tokens.Token>of()) {

@@ -77,7 +77,9 @@ record MessageTypes(
                 Arrays.stream(type.getDeclaredClasses()).flatMap(MessageTypes::withNestedClasses));
     }
 
-    /// Returns whether the type can be a direct subtype of a sealed interface of all messages.
+    /// Returns whether the type is sealed or final, and does not directly extend or implement
+    /// a sealed message type. Such a type can directly implement the sealed interface that is
+    /// generated for all messages.
     private static boolean isOutermostClosedType(Class<?> type) {
         return (type.isSealed() || Modifier.isFinal(type.getModifiers()))
                 && Stream.concat(

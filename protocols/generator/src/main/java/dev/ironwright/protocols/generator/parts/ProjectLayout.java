@@ -146,8 +146,9 @@ record ProjectLayout(
                 .orElseGet(() -> relativeName(type));
     }
 
-    /// Returns the name of the generated class that holds the types nested in the model class
-    /// `outerClass`. If `outerClass` is a host's state record, that is the generated host class.
+    /// Returns the qualified name of the generated class that receives the types nested in the
+    /// model class `outerClass`. If `outerClass` is the record of a host's state, this is the
+    /// class generated for that host.
     private Optional<String> generatedEnclosingType(Class<?> outerClass) {
         return roles.stream()
                 .filter(role -> role.state().type() == outerClass && role.hasFields())

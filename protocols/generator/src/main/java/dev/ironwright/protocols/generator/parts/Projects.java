@@ -232,7 +232,8 @@ public final class Projects {
                 className, action.name(), path, firstLineIndex + 1, lastLineIndex + 1);
     }
 
-    /// Returns the offset after the given number of outermost blocks that follow `start`.
+    /// Returns the offset just after the closing brace of the last of `blockCount` consecutive
+    /// `{…}` blocks, counted from the offset `start`. Nested blocks are not counted.
     private static int endOfBlocks(String code, int start, int blockCount) {
         int depth = 0;
         int remainingBlocks = blockCount;

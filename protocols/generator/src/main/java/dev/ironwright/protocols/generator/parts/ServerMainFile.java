@@ -116,8 +116,8 @@ record ServerMainFile(
         return Names.decapitalized(role.state().name());
     }
 
-    /// Finds the model bounds that set how many hosts a role has. Returns a map from the name
-    /// of each such bound to its role.
+    /// Finds the model parameters that set the number of hosts in a role. Returns a map from
+    /// each such parameter's name to that role.
     private Map<String, Role> hostCountBounds() {
         var rolesByCountBound = new HashMap<String, Role>();
         for (var role : layout.roles()) {

@@ -66,8 +66,10 @@ final class SharedMembers {
                         || Symbols.declaredBy(member).stream().anyMatch(usedSymbols::contains));
     }
 
-    /// Returns whether the author marked the member `@SuppressWarnings("unused")`. Copying it
-    /// anyway keeps the servers' code digest when hosts stop using it.
+    /// Returns whether the member must be copied to the generated code even if it is unused.
+    /// Authors request this with `@SuppressWarnings("unused")`, so that the checksum of the
+    /// server code does not change when the member's last use is removed. Members that only
+    /// the model checker can use are never copied.
     private static boolean isRetained(BodyDeclaration<?> member) {
         return member.getAnnotationByClass(SuppressWarnings.class)
                         .flatMap(annotation ->
@@ -98,8 +100,9 @@ final class SharedMembers {
                                 Indent.allLines(4, String.join("\n\n", members))));
     }
 
-    /// Adds a type's fields and initializer blocks in the order in which the JVM would run them:
-    /// in source order, after those of any other type whose fields they read.
+    /// Appends the source of a type's fields and initializer blocks to `members`, in source
+    /// order. If one of them depends on another type, that type's initializers are appended
+    /// first, as the JVM would run them first.
     private void addInitializers(
             Declared home, Set<Symbol> initializedTypes, List<String> members) {
         if (!initializedTypes.add(home.symbol())) {

@@ -80,8 +80,9 @@ record StateConversion(HostCode hostCode, TypeNames typeNames, ModelSource model
         return typeNames.runtime("Outbox") + " " + hostCode.role().out();
     }
 
-    /// Generates the `startOf` method, which creates a host from the outcome that defines its
-    /// initial state. Each argument is a comma-separated list in Java syntax.
+    /// Generates the `startOf` method, which creates a host object from the `Outcome` that
+    /// describes the host's initial state. Each of the three strings is a comma-separated list
+    /// that is inserted into the generated code.
     private String startOfMethodCode(
             String parameters, String constructorArguments, String recursiveCallArguments) {
         var role = hostCode.role();

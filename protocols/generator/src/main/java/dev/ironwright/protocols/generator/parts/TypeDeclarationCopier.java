@@ -64,7 +64,8 @@ record TypeDeclarationCopier(
                         nestedSubtypes);
     }
 
-    /// Returns the declaration of a subtype, for nesting in its sealed interface.
+    /// Returns the source of a type's declaration, in the form needed to nest it inside its
+    /// sealed supertype.
     private String nestedDeclaration(Declared type) {
         var isSubclass = !type.type().isInterface() && type.type().getSuperclass().isSealed();
         return docCommentText(type) + (isSubclass ? "static " : "") + declarationSource(type);
@@ -137,8 +138,9 @@ record TypeDeclarationCopier(
                         .or(() -> typeNames.replace(node));
     }
 
-    /// Returns whether `name` is the name in a constructor declaration of the given record.
-    /// Such a constructor must be made public when the record is.
+    /// Returns whether `type` is a record and `name` is the identifier in one of its
+    /// constructor declarations. The constructor must be made public if the copied record is
+    /// public.
     private static boolean isRecordConstructorName(Declared type, SimpleName name) {
         return type.type().isRecord() && isOwnConstructor(type, name.getParentNode().orElseThrow());
     }

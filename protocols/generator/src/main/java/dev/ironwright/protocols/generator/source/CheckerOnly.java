@@ -63,8 +63,9 @@ public final class CheckerOnly {
                 .anyMatch(symbol -> cause(symbol).isPresent());
     }
 
-    /// Returns whether the symbol is an action that declares no message, and that only the
-    /// checker refers to.
+    /// Returns whether the symbol is an action type that generated code does not need. That is
+    /// the case if no message type is nested in it, and it is used only by itself, in
+    /// annotations, or by code that runs only during model checking.
     private static boolean isUnreferencedAction(Symbol symbol) {
         return symbol.isAction()
                 && symbol.members().noneMatch(Symbol::isMessage)
@@ -128,7 +129,8 @@ public final class CheckerOnly {
         type.getMembers().forEach(member -> collect(member, dependencies));
     }
 
-    /// Returns whether the node is a supertype, record component or instance field of the type.
+    /// Returns whether `child` declares a supertype, record component or instance field of the
+    /// type.
     private static boolean isPartOfEveryInstance(Node child, TypeDeclaration<?> type) {
         return switch (child) {
             case FieldDeclaration field -> !field.isStatic();

@@ -78,8 +78,8 @@ public final class Edits {
         return editedText.append(sourceText.content(), position, endOffset).toString();
     }
 
-    /// Returns the offset after the whitespace that follows a deleted syntax node. Also skips
-    /// a following dot, which remains when a qualifier is deleted.
+    /// Returns the offset after any whitespace and one optional dot that start at `offset`.
+    /// When a qualifier is deleted from the source, this removes the dot after it too.
     private int skipSeparator(int offset, int endOffset) {
         int nextOffset = offset;
         while (nextOffset < endOffset

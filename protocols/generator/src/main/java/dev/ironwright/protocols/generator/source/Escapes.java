@@ -44,7 +44,8 @@ public final class Escapes {
         return Matcher.quoteReplacement(isCode ? String.valueOf(character) : escape.group());
     }
 
-    /// Converts a text block to string literals, whose value does not depend on indentation.
+    /// Converts a text block to an equivalent concatenation of string literals. Unlike the
+    /// text block, the result can be reindented without changing its value.
     private static String concatenation(String textBlock) {
         var content = textBlock.substring(textBlock.indexOf('\n') + 1, textBlock.length() - 3);
         var sourceLines = content.split("\n", -1);

@@ -67,8 +67,9 @@ final class SymbolResolver {
         syntaxTree.findAll(MethodReferenceExpr.class).forEach(SymbolResolver::correctReceiver);
     }
 
-    /// JavaParser parses the receiver in `self.seen::contains` as a type. Replaces it with an
-    /// expression if it resolved to a variable.
+    /// Corrects a method reference whose receiver is a variable, such as
+    /// `self.seen::contains`. JavaParser parses that receiver as a type, so this method
+    /// replaces it with an expression node.
     private static void correctReceiver(MethodReferenceExpr reference) {
         if (reference.getScope() instanceof TypeExpr scope
                 && scope.getType() instanceof ClassOrInterfaceType receiver
@@ -223,8 +224,9 @@ final class SymbolResolver {
             }
         }
 
-        /// Attaches a symbol to the first matching name within the declaration. Implicit
-        /// declarations, such as the parameters of a record's constructor, have none left.
+        /// Finds the JavaParser name node of the javac declaration at `path`, and attaches the
+        /// declared symbol to it. Does nothing for implicit declarations, such as the
+        /// parameters of a record's compact constructor.
         private void attachDeclaration(Class<? extends Tree> kind, TreePath path) {
             var start = javac.trees().getSourcePositions().getStartPosition(unit, path.getLeaf());
             element(path)

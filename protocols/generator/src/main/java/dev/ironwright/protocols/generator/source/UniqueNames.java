@@ -38,8 +38,9 @@ final class UniqueNames {
         renameSharedMembers(model);
     }
 
-    /// A role keeps its name, because host identifiers contain it. Of other types, those that
-    /// are least likely to be copied are renamed.
+    /// Renames the model types whose simple names would clash in generated code. The types in
+    /// `roles` keep their names, because host identifiers contain them. Of two other clashing
+    /// types, the one less likely to appear in generated code is renamed.
     private static void renameTypes(ModelSource model, List<Class<?>> roles) {
         var usedNames = new HashSet<>(RESERVED_TYPE_NAMES);
         usedNames.add(model.protocol().name());

@@ -84,8 +84,9 @@ final class ActionMethodGenerator {
         return String.join("\n", doc.commentWithTags()) + "\n";
     }
 
-    /// Throws [UnconvertibleException] if the action has nested types or a constructor, or if a
-    /// local variable shadows one of its parameters.
+    /// Throws [UnconvertibleException] if the action cannot be translated to a method of the
+    /// generated host class. Examples are an action with nested types or a constructor, and
+    /// one that reassigns its state parameter.
     private void requireConvertible() {
         for (BodyDeclaration<?> member : action.node().getMembers()) {
             if (!(member instanceof MethodDeclaration)
@@ -133,7 +134,8 @@ final class ActionMethodGenerator {
                 stepMethod);
     }
 
-    /// Returns the packet or inbox parameter of the `stepMethod` method, if it has one.
+    /// Returns the parameter through which the action's `step` method receives a packet or an
+    /// inbox, if it has one.
     private Optional<Parameter> inputParameter() {
         return stepMethod.getParameters().size() == 3
                 ? Optional.of(stepMethod.getParameter(1))
@@ -158,8 +160,9 @@ final class ActionMethodGenerator {
         return Names.pick(usedNames, "inbox", "received");
     }
 
-    /// Returns the action's `reads` method as a lambda that filters its inbox, if it declares
-    /// one.
+    /// Returns the source of a lambda that selects the inbox messages that the action reads.
+    /// The lambda is converted from the action's `reads` method. Returns empty if there is no
+    /// such method or the inbox parameter is unnamed.
     private Optional<String> inboxFilter(ExpressionRewriter rewriter) {
         return action.apiMethod("reads")
                 .filter(_ -> !isUnnamed(inputParameter().orElseThrow()))

@@ -57,8 +57,8 @@ record ChoiceParameters(HelperMethodRegistry helperMethods) {
                 .anyMatch(use -> !handlesExistingChoice(use));
     }
 
-    /// Returns whether the node is in a `case Outcome.OneOf …`, which runs only if other code has
-    /// created a choice.
+    /// Returns whether the node is inside a `case Outcome.OneOf` branch of a switch. Such a
+    /// branch only handles a nondeterministic choice that other code has created.
     private static boolean handlesExistingChoice(Node node) {
         return Nodes.ancestors(node, SwitchEntry.class)
                 .map(SwitchEntry::getLabels)

@@ -73,7 +73,8 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
                 && first.kind().isField() == second.kind().isField();
     }
 
-    /// Returns the model's declarations that may become members of the host class.
+    /// Returns the model's declarations that may be copied into the generated host class:
+    /// members of the host's state type, the host's actions, and the fields of those actions.
     private Stream<Symbol> hostMembers() {
         var stateMembers =
                 role.stream()
@@ -88,14 +89,16 @@ record Destination(ModelSource model, Optional<Role> role, Optional<Symbol> nest
         return role.stream().flatMap(hostRole -> hostRole.actions().stream()).map(Declared::symbol);
     }
 
-    /// Returns the model types that enclose the node in generated code too.
+    /// Returns the types that enclose the node in the model and will still enclose it in the
+    /// generated code, innermost first.
     private Stream<Symbol> enclosingTypes(Node node) {
         return Nodes.ancestors(node, TypeDeclaration.class)
                 .flatMap(type -> Symbols.of(type).stream())
                 .takeWhile(type -> isCopiedWithItsMembers(type) && !isLeftBehind(type, node));
     }
 
-    /// Returns whether the node is in a role's state type, which moves out of the given type.
+    /// Returns whether the node is inside a nested type that the generator moves out of
+    /// `type`. In the generated code, `type` then no longer encloses the node.
     private boolean isLeftBehind(Symbol type, Node node) {
         return type.members()
                 .anyMatch(member -> member.encloses(node) && model.type(member).isPresent());

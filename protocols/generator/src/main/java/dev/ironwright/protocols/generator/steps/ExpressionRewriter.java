@@ -99,8 +99,9 @@ final class ExpressionRewriter implements Edits.Rule {
                 .flatMap(this::rewriteActionComponent);
     }
 
-    /// Returns the generated expression for one of the action's record components: the host's
-    /// bounds field for the bounds, and a method parameter for any other component.
+    /// Returns the expression with which generated code reads the named component of an action
+    /// record. The component that holds the model's bounds becomes a field of the host, and
+    /// any other becomes a method parameter. Returns empty if there is no such component.
     private Optional<String> rewriteActionComponent(String componentName) {
         if (Optional.of(componentName).equals(scope.boundsComponentName())) {
             return Optional.of(scope.fieldAccessText(scope.role().bounds()));

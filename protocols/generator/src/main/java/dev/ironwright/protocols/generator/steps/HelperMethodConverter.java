@@ -118,8 +118,9 @@ final class HelperMethodConverter {
                 fieldReads.fieldsReadBy(method.getBody().orElseThrow()));
     }
 
-    /// Returns a placeholder for a helper method that is still being converted, for use by
-    /// recursive calls. The placeholder is assumed to read and write every field.
+    /// Returns a placeholder for a helper method whose translation is still in progress, so
+    /// that recursive calls to it can be translated. The placeholder is assumed to read and
+    /// write every field of the host's state.
     private HelperMethod placeholder(
             HelperMethod.Kind helperKind,
             String methodName,

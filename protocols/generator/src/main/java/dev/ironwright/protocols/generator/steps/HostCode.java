@@ -164,8 +164,9 @@ public record HostCode(
         return calledHelpers;
     }
 
-    /// Returns the methods that generated code calls without a qualifier or refers to with
-    /// `this::`. Each helper has a name of its own within the host.
+    /// Returns the names of the methods that the code calls without a qualifier or refers to
+    /// with `this::`. A name is enough to identify a helper method, because generated helpers
+    /// are never overloaded.
     private static Set<String> methodsCalledOnThis(String code) {
         var names = new LinkedHashSet<String>();
         var tokens = Tokens.significant(code);

@@ -73,8 +73,9 @@ final class HostFactoryGenerator {
                 usage.takesState);
     }
 
-    /// Returns one alternative for each `hosts` call. There are several if the bounds select
-    /// between initial states.
+    /// Returns the alternative pieces of code that compute a host's initial state, one for
+    /// each `Setup.hosts` call for the host's role. There are several if the model's
+    /// parameters select between different initial states.
     private List<StartBody> alternatives() {
         var calls = HostsCall.of(model, role);
         if (calls.isEmpty()) {
@@ -95,7 +96,9 @@ final class HostFactoryGenerator {
         return alternatives;
     }
 
-    /// Returns whether both functions have the same syntax and use the same outer variables.
+    /// Returns whether two `Setup.hosts` calls are known to define the same initial state.
+    /// Both must be directly in `setup`, and their initial-state functions must have the same
+    /// syntax and capture the same variables.
     private static boolean hasSameStart(HostsCall first, HostsCall second) {
         return first.path().size() == 1
                 && second.path().size() == 1

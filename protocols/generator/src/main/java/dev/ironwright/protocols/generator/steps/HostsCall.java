@@ -44,7 +44,8 @@ public record HostsCall(List<MethodCallExpr> path) {
                 });
     }
 
-    /// Returns the model's method that the call runs, if that method may add hosts.
+    /// Returns the declaration of the called method, if that method may call `Setup.hosts`.
+    /// This is assumed of every method of the model that depends on the model checker's API.
     private static Optional<MethodDeclaration> callee(ModelSource model, MethodCallExpr call) {
         var isSuperCall = call.getScope().filter(Expression::isSuperExpr).isPresent();
         return Symbols.of(call)
@@ -81,7 +82,9 @@ public record HostsCall(List<MethodCallExpr> path) {
         return value(path.getLast().getArgument(index));
     }
 
-    /// Follows variables and parameters back to the expression that gives them their value.
+    /// If the expression is a local variable or parameter that is never reassigned, returns
+    /// its initializer or argument, resolved recursively. Otherwise returns the expression
+    /// without enclosing parentheses.
     private Expression value(Expression expression) {
         var unwrapped = SyntaxPatterns.stripParentheses(expression);
         return Symbols.of(unwrapped)

@@ -102,7 +102,8 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
         return lines;
     }
 
-    /// Generates statements that send the messages and return a new host in the given state.
+    /// Generates statements that send the messages in `sends` and return a new host object
+    /// whose state is `nextState`.
     private List<String> returnHostInState(
             Expression nextState, List<SyntaxPatterns.SendCall> sends, BranchExit branchExit) {
         var stateExpression = SyntaxPatterns.stripParentheses(nextState);
@@ -129,7 +130,9 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
         return lines;
     }
 
-    /// Returns the initializer of a variable that is declared directly in `setup`.
+    /// Returns the initializer of the named variable, to be inlined in its place. Returns
+    /// empty unless inlining is enabled and the variable is declared at the top level of the
+    /// model's `setup` method.
     private Optional<Expression> setupInitializerOf(NameExpr name) {
         var setupBody = rewriter.helperMethods().model().setup().getBody().orElseThrow();
         return inlinesVariables
@@ -149,8 +152,9 @@ final class InitialStateConverter implements ReturnRewriter.ReturnConverter {
                 && Copies.of(stateType).isPresent();
     }
 
-    /// Rewrites an expression for the initial state as an argument of the generated host's
-    /// constructor, and records that the host needs a constructor that takes a state record.
+    /// Translates an expression for a host's initial state to an argument for the generated
+    /// host's constructor. Also records that a constructor that takes the whole state must be
+    /// generated.
     private String stateRecordArgument(Expression stateExpression) {
         usage.takesState = true;
         rewriter.helperMethods().requireStateRecord();

@@ -244,8 +244,8 @@ final class ReturnRewriter implements Edits.Rule {
         return returnConverter.exitKind(isLastStatement);
     }
 
-    /// Formats the statements that replace an old one, adding braces if its position requires
-    /// them.
+    /// Returns the source text of the statements that replace `oldStatement`. Encloses them in
+    /// braces unless `oldStatement` is directly inside a block or a switch case.
     private String formatReplacement(Statement oldStatement, List<String> statements) {
         var parent = oldStatement.getParentNode().orElseThrow();
         var isInStatementList = parent instanceof BlockStmt || parent instanceof SwitchEntry;

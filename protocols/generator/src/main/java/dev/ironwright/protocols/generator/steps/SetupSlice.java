@@ -157,8 +157,9 @@ final class SetupSlice {
                 : List.of();
     }
 
-    /// Returns whether the item assigns to one of the variables, or uses one whose value is
-    /// mutable. Code that only the checker can run counts only if it evidently has side effects.
+    /// Returns whether a piece of the model's setup code may modify one of the variables, by
+    /// assigning to it or by using its mutable value. If the code can run only in the model
+    /// checker, only uses in expression statements count.
     private boolean mayModify(Item item, Set<Symbol> variables) {
         var code = item.code();
         if (Nodes.same(code, startFunction) || code.isAncestorOf(startFunction)) {

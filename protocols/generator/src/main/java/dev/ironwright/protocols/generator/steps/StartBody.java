@@ -255,7 +255,9 @@ final class StartBody implements Edits.Rule {
         return Nodes.same(thenBranch, guard.branch()) ? condition : "!(" + condition + ")";
     }
 
-    /// Returns whether the entry is the branch, or has no statements and falls through to it.
+    /// Returns whether selecting the switch case `entry` executes the statements of the case
+    /// `branch`. Either they are the same case, or `entry` is empty and falls through to
+    /// `branch`.
     private static boolean leadsTo(SwitchEntry entry, Node branch, SwitchNode choice) {
         return choice.getEntries().stream()
                 .dropWhile(earlierEntry -> !Nodes.same(earlierEntry, entry))
@@ -295,7 +297,9 @@ final class StartBody implements Edits.Rule {
         return Symbols.is(model.setup().getParameter(0), original(variable));
     }
 
-    /// Returns whether the node is `bounds.parameters()`, which is all that a host stores.
+    /// Returns whether the node reads the record of protocol parameters that is nested in the
+    /// model's bounds, as in `bounds.parameters()`. A generated host stores only that record,
+    /// not the whole bounds.
     private boolean selectsParameters(Node node) {
         return SyntaxPatterns.qualifier(node)
                         .flatMap(Symbols::of)

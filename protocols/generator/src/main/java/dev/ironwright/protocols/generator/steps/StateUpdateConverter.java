@@ -147,9 +147,8 @@ final class StateUpdateConverter {
                 && fieldReads.fieldsReadBy(argument).equals(Set.of(fieldName));
     }
 
-    /// Converts a call that returns the next state, such as `self.in(PUT)`, to a call of the
-    /// generated method that updates the host's fields in place. Returns empty if that is not
-    /// possible.
+    /// Converts a call that returns an updated copy of the state to a call of a generated
+    /// method that updates the host's fields in place. Returns empty if that is not possible.
     private Optional<FieldUpdates> toMutatorCalls(MethodCallExpr call) {
         var receiverUpdates = receiverUpdates(call);
         var mutator = rewriter.helperMethods().mutatorFor(call, scope);

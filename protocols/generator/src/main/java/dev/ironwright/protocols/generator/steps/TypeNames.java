@@ -159,8 +159,9 @@ public final class TypeNames implements Edits.Rule {
         };
     }
 
-    /// Returns the generated message interface, if it belongs at this place in a list of
-    /// supertypes.
+    /// Returns the name of the generated message interface that the declaring type must
+    /// additionally implement, if any. Returns empty unless `type` is the first message type
+    /// among the declared supertypes, so that the interface is added only once.
     private Optional<String> addedSupertype(ClassOrInterfaceType type) {
         return type.getParentNode()
                 .filter(parent ->
@@ -192,7 +193,9 @@ public final class TypeNames implements Edits.Rule {
                                                 : replace(node));
     }
 
-    /// Returns whether the member is dropped from the copy of its type.
+    /// Returns whether the member is omitted when its declaring type is copied to the
+    /// generated code. This applies to members that only the model checker uses, and to nested
+    /// types that are generated separately.
     private boolean isOmitted(BodyDeclaration<?> member) {
         var type = member.getParentNode().flatMap(Symbols::of);
         return type.filter(owner -> !model.isHome(owner)).isPresent()
@@ -201,7 +204,8 @@ public final class TypeNames implements Edits.Rule {
                         || Symbols.of(member).flatMap(model::type).isPresent());
     }
 
-    /// Returns whether `this` is the protocol object, whose members all become static.
+    /// Returns whether this `this` expression qualifies a member of the protocol class. Such
+    /// members become static in generated code.
     private boolean isProtocol(ThisExpr self) {
         return self.getParentNode()
                 .filter(parent ->
@@ -266,7 +270,8 @@ public final class TypeNames implements Edits.Rule {
         return isStatic && !isCaseLabel(symbol, reference) ? staticName(symbol, reference) : name;
     }
 
-    /// Marks a method or variable for inclusion, and returns its simple name.
+    /// Marks a method or variable to be copied to the generated project, and returns its
+    /// simple name there.
     private String useMember(Symbol member, Node reference) {
         var implementation = model.implementation(member);
         requireAvailable(implementation, reference);
@@ -313,7 +318,9 @@ public final class TypeNames implements Edits.Rule {
                                 && SyntaxPatterns.isAccessor(method, field.name()));
     }
 
-    /// Returns the text for an unqualified reference to a static method or field.
+    /// Returns the name with which generated code at `location` refers to a static method or
+    /// field that the model refers to by its simple name. The result is qualified if
+    /// necessary.
     private String staticName(Symbol reference, Node location) {
         var member = model.implementation(reference);
         var name = member.generatedName();
@@ -336,7 +343,8 @@ public final class TypeNames implements Edits.Rule {
         return typeName(qualifier, location, Optional.of(member)) + "." + name;
     }
 
-    /// Returns whether the node qualifies a type that has moved, like `Lock` in `Lock.Host`.
+    /// Returns whether the node is a qualifier that generated code must drop, because the type
+    /// after it is no longer nested there. An example is `Lock` in `Lock.Host`.
     private boolean isOmittedQualifier(Node node) {
         return SyntaxPatterns.selectedMember(node)
                 .filter(member -> member.isType() && !keepsQualifier(member))
@@ -351,9 +359,11 @@ public final class TypeNames implements Edits.Rule {
                 && CheckerOnly.cause(type).isEmpty();
     }
 
-    /// Returns a name for the type that needs no further qualifier.
+    /// Returns the name with which generated code at `location` refers to the type, qualified
+    /// if necessary.
     ///
-    /// @param selectedMember the member that the name qualifies, if any
+    /// @param selectedMember the member that follows the type's name, as in `Type.member`, if
+    /// any
     private String typeName(Symbol type, Node location, Optional<Symbol> selectedMember) {
         if (model.isHome(type)) {
             return model.protocol().name();
@@ -389,7 +399,9 @@ public final class TypeNames implements Edits.Rule {
                 : type.name();
     }
 
-    /// Returns a name for a library type, or a type that stays nested in another.
+    /// Returns the name with which generated code at `location` refers to a library type or a
+    /// nested type. This is the simple name if the type is in scope or can be imported, and a
+    /// qualified name otherwise.
     private String importedTypeName(Symbol type, Node location) {
         var owner = type.owner();
         if (owner.isPresent() && destination.isInScope(type, location)

@@ -142,8 +142,8 @@ record VerbatimActionGenerator(
         return "%s<%s>".formatted(types.runtime(container), message);
     }
 
-    /// Returns the packet or inbox argument of `step`, followed by a comma, or "" if it has
-    /// none.
+    /// Generates the argument that passes the received packet or the inbox to the action's
+    /// `step` method, followed by a comma. Returns an empty string if `step` takes neither.
     private String inputArgument() {
         var filter =
                 ActionMethodGenerator.hasFilter(action)
@@ -197,7 +197,8 @@ record VerbatimActionGenerator(
         };
     }
 
-    /// Returns whether the type is the API interface that the action implements.
+    /// Returns whether `type` is the action interface, such as `HostAction`, in the action's
+    /// `implements` clause. Generated code replaces it with the runtime's `Rule` interface.
     private boolean becomesRule(ClassOrInterfaceType type) {
         return Nodes.same(type.getParentNode().orElseThrow(), action.node())
                 && SupportTypes.ACTIONS.stream().anyMatch(name -> Symbols.isApi(type, name))

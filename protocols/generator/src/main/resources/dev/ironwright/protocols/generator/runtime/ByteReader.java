@@ -247,7 +247,10 @@ public final class ByteReader {
         return keepsOrder(size, values.keySet()) ? map : StableMap.ordered(map);
     }
 
-    /// A complemented size marks a collection that was written in an order of its own.
+    /// Returns whether a decoded set or map must keep its elements in the order in which they
+    /// were read. The writer marks this by storing the size as `~size`, which is negative.
+    /// Throws if a collection marked this way has duplicate keys or is in the default sort
+    /// order.
     private boolean keepsOrder(int size, Set<?> keys) throws MalformedMessageException {
         if (size < 0 && (keys.size() != ~size || ValueOrder.isSorted(keys))) {
             throw malformed("an ordered collection has duplicates or is in the default order");
@@ -299,7 +302,9 @@ public final class ByteReader {
         return new MalformedMessageException(what + " at offset " + bytes.position());
     }
 
-    /// Reads an element count and checks it against the remaining input.
+    /// Reads and returns the number of elements in a collection. Throws if it is negative, or
+    /// if the remaining input is too short for that many elements of at least `least` bytes
+    /// each.
     private int count(int least) throws MalformedMessageException {
         return checked(int32(), least);
     }

@@ -41,7 +41,8 @@ public final class ByteStrings {
         return new String(chars, 0, count);
     }
 
-    /// Decodes a multi-byte sequence, or returns -1 if it is invalid.
+    /// Returns the code point of the multi-byte UTF-8 sequence at offset `at`, or -1 if the
+    /// sequence is invalid.
     private static int codePoint(byte[] bytes, int at, int length) {
         if (length < 2 || length > 4) {
             return -1;

@@ -15,7 +15,8 @@ public record Local(HostId self, List<HostId> hosts) {
         return hosts(Character.toLowerCase(simple.charAt(0)) + simple.substring(1));
     }
 
-    /// Avoids a copy when all hosts have the same role.
+    /// Returns the hosts that have the given role. If all hosts have it, returns the existing
+    /// list instead of a copy.
     private List<HostId> hosts(String role) {
         for (var host : hosts) {
             if (!host.role().equals(role)) {

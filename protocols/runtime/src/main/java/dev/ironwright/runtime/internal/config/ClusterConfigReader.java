@@ -268,7 +268,8 @@ public final class ClusterConfigReader {
         return port;
     }
 
-    /// Rejects non-loopback addresses, which require TLS or `open = true`.
+    /// Throws if a host's configured address is not a loopback address. Other addresses are
+    /// allowed only if the configuration enables TLS or sets `open = true`.
     private void checkOnlyLoopback(String remedy) throws BadConfigurationException {
         for (var hostAddress : hostAddresses.entrySet()) {
             var entry = file.entry(HOST_KEY_PREFIX + hostAddress.getKey());

@@ -65,7 +65,8 @@ public final class ConfigurationFile {
         }
     }
 
-    /// Returns UTF-16, which Windows PowerShell writes, if the file has its byte order mark.
+    /// Returns UTF-16 if the bytes start with a UTF-16 byte order mark, and UTF-8 otherwise.
+    /// Windows PowerShell writes files in UTF-16.
     private static Charset encodingOf(ByteBuffer bytes) {
         boolean hasUtf16Mark =
                 bytes.remaining() >= Character.BYTES
@@ -73,7 +74,8 @@ public final class ConfigurationFile {
         return hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
-    /// Removes leading and trailing spaces of every kind.
+    /// Removes leading and trailing whitespace, including Unicode spaces such as the no-break
+    /// space.
     private static String strip(String text) {
         var asciiSpacedText = SPACE.matcher(text).replaceAll(" ");
         int start = text.length() - asciiSpacedText.stripLeading().length();

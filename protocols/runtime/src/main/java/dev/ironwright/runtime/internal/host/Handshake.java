@@ -152,9 +152,9 @@ public final class Handshake {
         return rejectionReason.isEmpty();
     }
 
-    /// Records the data directory IDs (incarnations) that the peer reports for other cluster
-    /// members. This server can then detect that a member has lost its disk, even if the two
-    /// have never been connected.
+    /// Records the data directory IDs that the peer reports for other cluster members, unless
+    /// they are already known. If a member later connects with a different ID, this server can
+    /// tell that the member has lost its disk.
     private void recordMemberIncarnations(PeerProfile profile) {
         for (var member : host.peers()) {
             long reportedIncarnation =

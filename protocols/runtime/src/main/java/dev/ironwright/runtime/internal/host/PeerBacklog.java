@@ -34,9 +34,9 @@ public final class PeerBacklog {
         overflowSequence = NO_OVERFLOW;
     }
 
-    /// Returns the send queue's size limit in bytes. The limit is at least twice the size of
-    /// the largest message, so that queuing one more message does not cause a large one to be
-    /// dropped.
+    /// Returns the size limit, in bytes, of the queue of messages for the peer. The limit is
+    /// at least twice the size of the largest message, so that a large message is not dropped
+    /// as soon as another is queued.
     private long limitBytes() {
         return Math.max(capacityBytes, 2 * peer.outbox.largestMessageBytes());
     }

@@ -169,9 +169,9 @@ public final class ReliablePeerLink {
         }
     }
 
-    /// Receives one chunk of a large message, and returns the number of messages delivered (0
-    /// or 1). The sender splits only its oldest queued message into chunks, so earlier
-    /// messages that are still missing will never arrive and are skipped.
+    /// Receives one chunk of a large message. Returns 1 if that completes and delivers the
+    /// message, and 0 otherwise. Any earlier messages that are still missing are then skipped:
+    /// the sender splits only the oldest message that it still has, so they will never arrive.
     private int receiveChunk(ByteReader in) throws IOException {
         long sequenceNumber = in.readVarLong();
         acknowledgeAtMillis = host.timeMillis;
@@ -254,7 +254,8 @@ public final class ReliablePeerLink {
         resendAtMillis = bytesInFlight > 0 ? retransmitDeadline() : Long.MAX_VALUE;
     }
 
-    /// Updates the send window after the oldest messages were removed from the outbox.
+    /// Updates the count of unacknowledged bytes and the next sequence number to send, after
+    /// the oldest messages were removed from the outgoing queue.
     private void shrinkBytesInFlight(long removedBytes) {
         bytesInFlight =
                 nextSequenceToSend < peer.outbox.firstSequence() ? 0 : bytesInFlight - removedBytes;
@@ -372,8 +373,9 @@ public final class ReliablePeerLink {
         return frame;
     }
 
-    /// Returns the sequence number after the last message that fits in a frame that starts
-    /// with message `firstSequence`. The result is at most `sequenceLimit`.
+    /// Determines how many queued messages, starting at `firstSequence`, fit in one network
+    /// frame. Returns the sequence number after the last of them, which is at most
+    /// `sequenceLimit`.
     private long frameEndSequence(long firstSequence, long sequenceLimit) {
         var outbox = peer.outbox;
         long endSequence = firstSequence;
@@ -415,7 +417,8 @@ public final class ReliablePeerLink {
         return frame.finish();
     }
 
-    /// Starts a frame with the common header, which includes the acknowledgement.
+    /// Returns a writer for a new frame, with the header already written. The header
+    /// acknowledges the messages received so far, so any pending acknowledgement is cancelled.
     private ByteWriter startFrame(int frameType, int capacityBytes) {
         acknowledgeAtMillis = Long.MAX_VALUE;
         unacknowledgedBytes = 0;

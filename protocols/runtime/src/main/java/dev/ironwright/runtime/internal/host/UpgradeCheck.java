@@ -66,8 +66,9 @@ public record UpgradeCheck(
         }
     }
 
-    /// Returns whether the data directory was written by different protocol code than this
-    /// process runs. Returns false if the directory has no code digest, as in early releases.
+    /// Returns whether the data directory was written by a different version of the protocol
+    /// code than this process runs. Returns false if the directory stores no hash of that
+    /// code, as in early releases.
     private boolean hasCodeChanged() {
         return storedProperties.containsKey(CODE_DIGEST_KEY)
                 && !Objects.equals(

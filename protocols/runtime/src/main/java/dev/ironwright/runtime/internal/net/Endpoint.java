@@ -106,8 +106,9 @@ public final class Endpoint implements AutoCloseable {
         return new Endpoint(this);
     }
 
-    /// Schedules the periodic tick of every connection. A fixed delay lets pending input be
-    /// read between ticks, even after a long pause.
+    /// Schedules periodic calls of `tick` on every connection, to run its timers. Uses a fixed
+    /// delay rather than a fixed rate, so that pending input is read between calls even after
+    /// a long pause.
     private void scheduleTicks() {
         var _ =
                 loop.scheduleWithFixedDelay(

@@ -217,8 +217,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         var _ = channel.write(line.writeByte('\r').writeByte('\n'), channel.voidPromise());
     }
 
-    /// Sends a last reply. Input is then discarded for a while, because closing a socket with
-    /// unread input resets it, and the client could lose the reply.
+    /// Sends a reply and shuts down the connection's output. The socket stays open for a while
+    /// and discards input, because closing it with unread input would reset the connection,
+    /// and the client could lose the reply.
     private void sendFinalReply(String reply) {
         stopProcessing();
         writeLine(reply);

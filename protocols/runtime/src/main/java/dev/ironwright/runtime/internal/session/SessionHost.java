@@ -211,9 +211,9 @@ public final class SessionHost implements Host {
         return channelsByClient.computeIfAbsent(client, _ -> new SessionChannel(replyCount));
     }
 
-    /// Moves the messages that the wrapped host has sent to the outgoing queue, and adds
-    /// sequence numbers to those for clients. Must run after every step, so that the numbers
-    /// do not depend on when [#drain] is called, which differs during journal replay.
+    /// Moves the messages that the wrapped host has sent to the outgoing queue, adding
+    /// sequence numbers to those for client sessions. Must be called after every step rather
+    /// than from [#drain], so that replaying the journal assigns the same numbers.
     private void collectOutput() {
         for (var sentMessage : innerHost.drain()) {
             if (setup.code().toleratesDuplicates()

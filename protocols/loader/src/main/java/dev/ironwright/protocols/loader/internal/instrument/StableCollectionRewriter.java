@@ -144,9 +144,9 @@ public final class StableCollectionRewriter {
                 .orElse(argument);
     }
 
-    /// Replaces the names of Guava's hash collections with those of their ordered
-    /// counterparts. Editing the constant pool covers descriptors, signatures and stack maps
-    /// at once.
+    /// Returns the class file with Guava's hash collection classes replaced by counterparts
+    /// that have a deterministic iteration order. The names are replaced in the constant pool,
+    /// which also updates descriptors, signatures and stack maps.
     private static byte[] replaceTypes(ClassModel classModel, byte[] classFile) {
         var rewrittenBytes = classFile;
         for (var entry : classModel.constantPool()) {

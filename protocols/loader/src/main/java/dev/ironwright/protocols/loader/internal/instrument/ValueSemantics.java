@@ -96,7 +96,9 @@ public final class ValueSemantics {
         };
     }
 
-    /// Returns the replacements of a method's instructions, by their index in its code.
+    /// Finds the method's instructions that depend on object identity, such as `==` on
+    /// records. Returns a map from each one's index to a function that emits value-based code
+    /// in its place.
     private static Map<Integer, Consumer<CodeBuilder>> edits(
             MethodModel method, ClassLoader classes) {
         var edits = new HashMap<Integer, Consumer<CodeBuilder>>();

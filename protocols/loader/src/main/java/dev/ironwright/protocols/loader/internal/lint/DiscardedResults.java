@@ -61,9 +61,9 @@ record DiscardedResults(ReachableCode reachableCode) {
         return nextInstruction.instruction().opcode() == Opcode.POP;
     }
 
-    /// Returns a diagnostic for a call whose result is discarded, or empty if that is
-    /// harmless. In library code, which the user may be unable to change, only the types in
-    /// `MUST_USE_TYPES` are reported, and only as warnings.
+    /// Returns a diagnostic for a call whose result is discarded, or empty if discarding it is
+    /// harmless. Calls in library code, which the user may be unable to change, are reported
+    /// only as warnings, and only for result types that must always be used.
     private Optional<IneffectiveCode> findingFor(
             LocatedInstruction instruction, MemberRefEntry method) {
         boolean isModelCode = reachableCode.isCompiledWithProtocol(instruction.declaringClass());
@@ -103,8 +103,8 @@ record DiscardedResults(ReachableCode reachableCode) {
                         .isPresent();
     }
 
-    /// Returns true for a method of the model that only returns an existing value, such as a
-    /// validator. Discarding its result is harmless.
+    /// Returns true if the model's method returns only values that already exist, like a
+    /// validator that returns its argument. Discarding its result is harmless.
     private boolean returnsExistingValue(MemberRefEntry method) {
         var body = reachableCode.instructionsOf(method);
         return !body.isEmpty()
@@ -125,9 +125,9 @@ record DiscardedResults(ReachableCode reachableCode) {
         return createdType.filter(type::isAssignableFrom).isPresent();
     }
 
-    /// Returns true for the [Setup] methods that declare symmetry or fairness. Dropping such a
-    /// declaration only makes the checker explore more behaviours, so a "Holds" verdict stays
-    /// correct.
+    /// Returns true for the [Setup] methods that declare symmetry or fairness. Discarding
+    /// their result loses the declaration, but cannot hide a violation, because the checker
+    /// then explores more behaviours.
     private boolean declaresAssumption(MemberRefEntry method) {
         var name = method.name().stringValue().toLowerCase(Locale.ROOT);
         return reachableCode

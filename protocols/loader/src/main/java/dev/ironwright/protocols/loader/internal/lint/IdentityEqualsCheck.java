@@ -43,8 +43,8 @@ final class IdentityEqualsCheck {
         return method.getNameAsString().equals("hashCode") && method.getParameters().isEmpty();
     }
 
-    /// Returns true if the method calls `super.equals` or `super.hashCode`, or only returns
-    /// `this == other`.
+    /// Returns true if the method calls `super.equals` or `super.hashCode`, or if its only
+    /// `return` statement is a comparison such as `this == other`.
     private static boolean usesIdentity(MethodDeclaration method) {
         var returnedExpressions =
                 method.findAll(ReturnStmt.class).stream()

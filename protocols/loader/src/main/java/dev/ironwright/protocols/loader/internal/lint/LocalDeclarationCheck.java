@@ -68,8 +68,8 @@ record LocalDeclarationCheck(ReachableCode reachableCode) {
                 !mayBeHelper);
     }
 
-    /// Returns true if other reachable code calls a method of the type, directly or through an
-    /// interface.
+    /// Returns true if reachable code outside the type may call one of the type's methods,
+    /// directly or through an interface.
     private boolean mayBeCalled(Class<?> type) {
         if (!type.isInterface() && !reachableCode.isClassUsed(type)) {
             return false;

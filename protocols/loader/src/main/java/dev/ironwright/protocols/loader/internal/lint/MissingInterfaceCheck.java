@@ -124,7 +124,7 @@ final class MissingInterfaceCheck {
     }
 
     /// Returns true if a method's return type matches that of the interface method. Type
-    /// arguments count, so `List<String>` does not match `List<Part>`.
+    /// arguments are compared too, so `List<String>` does not match `List<Integer>`.
     private static boolean hasMatchingReturnType(Method method, Method interfaceMethod) {
         return switch (interfaceMethod.getGenericReturnType()) {
             case TypeVariable<?> _ -> true;

@@ -162,8 +162,9 @@ public record ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
                 List.of(Diagnostic.of(modelLocation, problem)));
     }
 
-    /// Chooses among several protocol classes. Prefers the class that has the file's name, and
-    /// otherwise the classes that are not specifications.
+    /// Narrows down which of several protocol classes to load. Returns the class that is named
+    /// after the model's file, if there is exactly one. Otherwise returns those that do not
+    /// implement `Specification`, or all of them if they all do.
     private static List<Class<?>> preferredProtocols(
             List<Class<?>> protocols, String modelLocation) {
         var fileName = String.valueOf(Path.of(modelLocation).getFileName());

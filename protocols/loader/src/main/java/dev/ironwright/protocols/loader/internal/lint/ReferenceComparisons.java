@@ -92,7 +92,9 @@ final class ReferenceComparisons {
                 : Optional.of(Diagnostic.of(file, line, 0, message));
     }
 
-    /// Resolves the sources, because erasure hides the type of operands such as `map.get(key)`.
+    /// Returns the source lines that compare enum values with `==` or `!=`. Uses javac's type
+    /// information, because the bytecode lacks the generic type of operands such as
+    /// `map.get(key)`.
     private Set<SourceLine> findLinesComparingEnums() {
         var options = List.of("-proc:none", "-nowarn", "--should-stop=ifError=FLOW");
         return new MemoryCompiler(options, ClassPath.modelLibraries(), MemoryCompiler.Names.ANY)

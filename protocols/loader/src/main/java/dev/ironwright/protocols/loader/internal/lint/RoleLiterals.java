@@ -69,7 +69,9 @@ final class RoleLiterals {
                 role.equalsIgnoreCase(literal.name));
     }
 
-    /// Finds the line of the literal itself; bytecode has only that of its statement.
+    /// Returns the source location of a string literal that names a role. The bytecode gives
+    /// only the line on which the statement starts, so the source is searched from that line
+    /// on.
     private static Mistake.Site exactSite(RoleLiteral literal, Sources sources) {
         var site = literal.site;
         var lines = sources.locate(site).map(span -> span.file().lines()).orElse(List.of());

@@ -75,8 +75,8 @@ final class StateMutationCheck {
                         .isPresent();
     }
 
-    /// Returns true if the file declares a method with this name. Such a method is assumed to
-    /// return a copy, even if it is named `add` or `put`.
+    /// Returns true if the file being checked declares a method with this name. Such a method
+    /// is assumed not to mutate its receiver, even if it is named `add` or `put`.
     private boolean isDeclaredInFile(String name) {
         return file.compilationUnit().findAll(MethodDeclaration.class).stream()
                 .anyMatch(method -> method.getNameAsString().equals(name));

@@ -96,8 +96,9 @@ final class StateTypeCheck {
                 });
     }
 
-    /// Reports a type that is not a value type: at the field that has this type, or at the
-    /// declaration of the type if no field is involved.
+    /// Reports that `type` is not an immutable value type. The error is located at the field
+    /// `memberName` of `ownerClass`. If `memberName` is empty and the model declares `type`,
+    /// it is located at that declaration instead.
     private void reportProblem(
             Class<?> ownerClass, String memberName, Class<?> type, TypeProblem problem) {
         var reportAtDeclaration = memberName.isEmpty() && valueTypes.modelClasses().contains(type);

@@ -128,9 +128,10 @@ record UnnestedRecords(List<Class<?>> includedTypes, List<Exclusion> exclusions)
                 && !type.isLocalClass();
     }
 
-    /// Returns true if the fields or interfaces of a record refer to a type nested in the
-    /// protocol. Returns false if the protocol is a specification, because other protocols
-    /// refer to a specification's types too.
+    /// Returns true if a record's fields or interfaces refer to a type nested in `protocol`,
+    /// which suggests that the record belongs to that protocol. Always returns false if
+    /// `protocol` is an abstract specification, because its types are also used by the
+    /// protocols that refine it.
     private static boolean mentionsTypesOf(Class<?> recordType, Class<?> protocol) {
         if (Specification.class.isAssignableFrom(protocol)) {
             return false;
@@ -143,8 +144,8 @@ record UnnestedRecords(List<Class<?>> includedTypes, List<Exclusion> exclusions)
                 .anyMatch(protocolTypes::contains);
     }
 
-    /// Returns true if the type cannot belong to any of the other protocols. That is the case
-    /// if there are none. It is also the case if the type involves hosts and they are all
+    /// Returns true if the type cannot belong to any of `otherProtocols`. That is the case if
+    /// the list is empty, or if the type refers to hosts and the list contains only abstract
     /// specifications, which have no hosts.
     private static boolean hasUnambiguousOwner(Class<?> type, List<Class<?>> otherProtocols) {
         return otherProtocols.isEmpty()

@@ -78,8 +78,8 @@ final class UnreceivedMessageCheck {
                         });
     }
 
-    /// Returns true if a class that is not an action may read messages of the given type.
-    /// Merely constructing such a message does not count as reading it.
+    /// Returns true if `type` is not an action and its code may read messages of
+    /// `messageType`. Merely constructing such a message does not count as reading it.
     private static boolean mayReadMessage(
             Class<?> type, ClassReferences classReferences, Class<?> messageType) {
         if (type == messageType || Action.class.isAssignableFrom(type)) {

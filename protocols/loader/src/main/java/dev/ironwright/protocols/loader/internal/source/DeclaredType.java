@@ -48,8 +48,8 @@ public record DeclaredType(
                 node instanceof NodeWithSimpleName<?> namedNode ? namedNode.getName() : node);
     }
 
-    /// Returns the declaration of a member. Record components and enum constants take
-    /// precedence over members of the body.
+    /// Returns the declaration of the member with this name, if any. Record components and
+    /// enum constants are searched before fields, methods and nested types.
     private Optional<Node> findMember(String memberName) {
         var headerMembers =
                 switch (declaration) {
@@ -65,8 +65,9 @@ public record DeclaredType(
                 .findFirst();
     }
 
-    /// Returns the syntax nodes that give a member its name. A field declaration has one for
-    /// each variable. A constructor has none, because class files call it `<init>`.
+    /// Returns the syntax nodes by whose names a member can be looked up: each variable of a
+    /// field declaration, or otherwise the member itself. Returns none for a constructor,
+    /// because its name in class files is `<init>`.
     private static Stream<? extends Node> namedNodes(BodyDeclaration<?> member) {
         return switch (member) {
             case FieldDeclaration field -> field.getVariables().stream();

@@ -140,8 +140,9 @@ public final class SourceReader {
                 && !FileNames.hasExtension(fileName, "-info.java");
     }
 
-    /// Returns false for hidden files, such as the Emacs lock `.#Lock.java`, which is often a
-    /// dangling link, or the macOS metadata file `._Lock.java`.
+    /// Returns true unless the file name starts with a dot. This excludes Emacs lock files
+    /// such as `.#Lock.java`, which are often dangling links, and macOS metadata files such as
+    /// `._Lock.java`.
     private static boolean isVisible(String fileName) {
         return !fileName.startsWith(".");
     }

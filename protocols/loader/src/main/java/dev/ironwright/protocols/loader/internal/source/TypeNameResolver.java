@@ -123,8 +123,8 @@ public final class TypeNameResolver {
         return file.compilationUnit().getImports().stream().filter(filter);
     }
 
-    /// Loads a class by its fully qualified name, in which a dot may also precede a nested
-    /// class.
+    /// Loads a class by its qualified name, or returns empty if there is none. Nested classes
+    /// may be named as in source code, such as `java.util.Map.Entry`.
     private Optional<Class<?>> loadClass(String name) {
         try {
             return Optional.of(Class.forName(name, false, loader));

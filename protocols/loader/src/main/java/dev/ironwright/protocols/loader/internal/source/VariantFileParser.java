@@ -33,7 +33,8 @@ final class VariantFileParser {
         lines = file.lines().stream().map(VariantFileParser::normalizeSpaces).toList();
     }
 
-    /// Normalizes the spaces of a line, except within literals and within a setting's value.
+    /// Normalizes the whitespace in a line, except inside quotes. A `set:` line, which sets a
+    /// model parameter, is normalized only at its start and end.
     private static String normalizeSpaces(String line) {
         var trimmedLine = Spaces.normalizeMargins(line);
         return trimmedLine.startsWith("set:")
