@@ -299,7 +299,7 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void aScenarioSelectsTheOutcomeOfACrash() {
+    void scenarioStepCanSelectOneOfSeveralCrashOutcomes() {
         var instance = of(Torn.class, 3);
         var stepper = new SuccessorGenerator(instance);
         var all = stepper.successors(stepper.initialStates().getFirst());

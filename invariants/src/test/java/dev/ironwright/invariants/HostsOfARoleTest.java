@@ -92,7 +92,7 @@ class HostsOfARoleTest {
 
     @ParameterizedTest
     @CsvSource({"DIFFERENT, 3, 6", "ASCENDING, 3, 1", "ASCENDING, 2, 3", "NOT_AT_ALL, 2, 9"})
-    void initialConditionOverHostPairsNeverPairsHostWithItself(
+    void initialConditionOnTwoHostsIsEvaluatedOnlyForDistinctHosts(
             String agree, String players, long states) {
         var found = check(Map.of("agree", agree, "players", players));
         assertEquals(new Result("holds", states), found);

@@ -227,7 +227,7 @@ class LimitsTest {
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void stateLimitedSearchReportsOnlyCompletedLevels(int workers) {
+    void searchStoppedByStateLimitReportsNoViolationOnlyUpToACompletedDepth(int workers) {
         var instance = counters(3, 16, "AllThere");
         var complete = Agreement.check(instance, Plan.DEFAULT.withWorkers(workers));
         int length = complete.verdict().counterexample().orElseThrow().length();
@@ -381,7 +381,7 @@ class LimitsTest {
     }
 
     @Test
-    void errorForTooManyHostsNamesTheBound() {
+    void errorForTooManyHostsNamesTheSettingThatCausedIt() {
         var thrown = assertThrows(IllegalArgumentException.class, () -> lamps(2_000_000_000));
         assertEquals(
                 "a role can have at most 10000 hosts, but Lamp has 2000000000; use fewer hosts"

@@ -95,7 +95,7 @@ class PairActionTest {
     }
 
     @Test
-    void pairActionWithCrashedHostMatchesReferenceExplorer() {
+    void checkerMatchesReferenceExplorerOnTwoHostActionsWithCrashes() {
         var found =
                 Agreement.on(
                         counters(Map.of("replicas", "2", "most", "1", "crashes", "1")),
@@ -126,7 +126,7 @@ class PairActionTest {
     }
 
     @Test
-    void writingWrongStateTypeToOtherHostIsAnError() {
+    void twoHostActionThatGivesTheOtherHostAStateOfTheWrongTypeIsAnError() {
         var failed =
                 Failures.of(() -> counters(Map.of("careless", "true")), Plan.DEFAULT).mistake();
         assertEquals(Mistake.Kind.MALFORMED, failed.kind());
@@ -160,7 +160,7 @@ class PairActionTest {
     }
 
     @Test
-    void pairActionWithUndeclaredRoleIsRejected() {
+    void twoHostActionOnAnUndeclaredHostTypeIsRejected() {
         var thrown =
                 assertThrows(
                         MistakeException.class,

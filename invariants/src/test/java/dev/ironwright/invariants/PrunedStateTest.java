@@ -148,7 +148,7 @@ class PrunedStateTest {
     }
 
     @Test
-    void invariantIsCheckedInPrunedInitialStateThatIsGeneratedTwice() {
+    void violationIsFoundInAPrunedInitialStateThatIsGeneratedTwice() {
         var report = check(instance(RepeatedStart.class, Map.of()), Plan.DEFAULT);
         assertEquals(
                 1, assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());

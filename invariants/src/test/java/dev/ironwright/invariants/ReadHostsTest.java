@@ -110,7 +110,7 @@ class ReadHostsTest {
     }
 
     @Test
-    void actionReadsHostStateAfterCrash() {
+    void checkerMatchesReferenceExplorerWhenActionsReadHostsThatCanCrash() {
         var bounds = Map.of("workers", "2", "crashes", "1");
         assertEquals("holds", Agreement.on(workshop(bounds), Plan.DEFAULT).verdict());
     }

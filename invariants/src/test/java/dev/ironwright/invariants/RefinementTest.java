@@ -166,7 +166,7 @@ class RefinementTest {
     }
 
     @Test
-    void refinementViolationShowsAbstractTraceAndClosestSteps() {
+    void refinementViolationShowsAbstractTraceAndClosestSpecificationSteps() {
         var violated = violated("stride=2", "hosts=1");
         assertEquals("CountsTogether", violated.property());
         var beside = violated.beside().orElseThrow();
@@ -215,7 +215,7 @@ class RefinementTest {
     }
 
     @Test
-    void specificationWithHostsIsRejected() {
+    void refinementSpecificationThatDeclaresHostsIsRejected() {
         var thrown =
                 assertThrows(
                         MistakeException.class,

@@ -83,7 +83,7 @@ class RestartedSearchTest {
     }
 
     @Test
-    void cancellingRestartWithSymmetryKeepsResultsOfUnreducedSearch() {
+    void cancellingASearchRestartedWithSymmetryKeepsTheEarlierResults() {
         var report = cancelledAtStart(2, true);
         assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());
         assertTrue(report.census().distinct() >= 200);
@@ -91,7 +91,7 @@ class RestartedSearchTest {
     }
 
     @Test
-    void cancellingRestartWithPartialOrderKeepsResultsOfUnreducedSearch() {
+    void cancellingASearchRestartedWithPartialOrderReductionKeepsTheEarlierResults() {
         // The second start is the trial run that measures the gain of the reduction.
         var report = cancelledAtStart(3, false);
         assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());

@@ -140,7 +140,7 @@ class StateDependentRefinementTest {
 
     @ParameterizedTest
     @EnumSource
-    void violationIsFoundAfterSameAbstractStepWasAllowed(Dependency dependency) {
+    void abstractStepThatIsAllowedInOneStateIsStillAViolationInAnother(Dependency dependency) {
         var instance = batches(dependency, true);
         for (var order : List.of(Order.BREADTH_FIRST, Order.DEPTH_FIRST, Order.SYMBOLIC)) {
             for (var mode :
@@ -161,7 +161,7 @@ class StateDependentRefinementTest {
 
     @ParameterizedTest
     @EnumSource
-    void correctProtocolHoldsAlthoughSameAbstractStateAllowsDifferentSteps(Dependency dependency) {
+    void refinementHoldsWhenAllowedAbstractStepsDependOnTheConcreteState(Dependency dependency) {
         var instance = batches(dependency, false);
         for (var order : List.of(Order.BREADTH_FIRST, Order.SYMBOLIC)) {
             for (var mode :
@@ -185,7 +185,7 @@ class StateDependentRefinementTest {
     }
 
     @Test
-    void specificationsAreComparedByTheValuesThatTheirFieldsCapture() {
+    void specificationsAreEqualOnlyIfTheyCaptureEqualValues() {
         assertEquals(withStride(2), withStride(2));
         assertFalse(withStride(2).equals(withStride(3)));
     }

@@ -99,7 +99,7 @@ class StepConstraintTest {
     }
 
     @Test
-    void prunedOutcomesAreKeptForCodeGeneration() {
+    void outcomesPrunedByAConstraintAreStillRecordedInTheSearchReport() {
         var report = Agreement.check(counting(Map.of()), Plan.DEFAULT);
         var moves = 0;
         for (var cell : report.cells()) {

@@ -85,7 +85,7 @@ class SymbolicSearchTest {
 
     @Tag("integration")
     @Test
-    void aClaimOverAllHostsIsEvaluatedOnTheFieldsThatItReads() {
+    void claimOverAllHostsIsEvaluatedOnlyPerCombinationOfTheFieldsItReads() {
         var claim =
                 """
                 record NotAllRaised(Hosts<Counter> all) implements Invariant {
@@ -101,7 +101,7 @@ class SymbolicSearchTest {
 
     /// The abstraction function does not read the flags, but they become part of its result.
     @Test
-    void refinementCheckSeesChangesInRecordsCopiedIntoAbstractState() {
+    void refinementViolationIsFoundWhenAbstractionCopiesWholeRecords() {
         var refinement =
                 """
                 record Flags(List<Flag> all) {}

@@ -183,7 +183,7 @@ class UnreachableInputsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"OneHolder", "StepsKeepOneHolder", "NoHolder", "Refines"})
-    void symbolicSearchNeverPassesUnreachableCombinationsToClaims(String claim) {
+    void symbolicSearchNeverEvaluatesClaimsOnUnreachableCombinationsOfValues(String claim) {
         for (var failure : Failure.values()) {
             var instance =
                     Model.of(Token.class)
@@ -229,7 +229,7 @@ class UnreachableInputsTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void symbolicSearchReportsViolationBeforeFailingStep(Failure failure) {
+    void symbolicSearchReportsTheViolationWhenALaterStepWouldFail(Failure failure) {
         var instance = Model.of(Overrun.class).within(new Overrun.FailureChoice(failure));
 
         var violated =
@@ -289,7 +289,7 @@ class UnreachableInputsTest {
 
     @Tag("integration")
     @Test
-    void partialOrderReductionIsDroppedIfClaimHangsOnUnreachablePair() {
+    void partialOrderReductionIsTurnedOffIfAClaimHangsOnUnreachableInputs() {
         var instance = Model.of(Handover.class).within(new Handover.NoBounds());
         var report = Agreement.check(instance, PLAN.withPartialOrder(Plan.PartialOrder.ON));
 

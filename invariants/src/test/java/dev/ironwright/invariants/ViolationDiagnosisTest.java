@@ -151,7 +151,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void diagnosisSuggestsValidWitnessWhenClaimGivesWrongWitness() {
+    void existentialClaimThatPicksAWrongWitnessIsDiagnosedWithAValidOne() {
         var tuples = broken("FirstIsSecond").tuples();
         var none = tuples.stream().filter(it -> it.why() instanceof Why.NoWitness).findFirst();
         assertEquals(new Why.NoWitness(Optional.empty(), 0), none.orElseThrow().why());
@@ -171,14 +171,14 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void missingWitnessIsReportedWithCandidateCount() {
+    void existentialClaimWithoutAWitnessIsReportedWithTheNumberOfCandidates() {
         assertEquals(
                 new Why.NoWitness(Optional.empty(), 1),
                 broken("SomebodySaidSo").tuples().getFirst().why());
     }
 
     @Test
-    void coverageCountsZeroForPremiseThatIsNeverTrue() {
+    void premiseThatIsNeverTrueHasACoverageCountOfZero() {
         var premises =
                 check("NeverFour").coverage().claims().stream()
                         .filter(it -> it.claim().equals("NeverFour"))

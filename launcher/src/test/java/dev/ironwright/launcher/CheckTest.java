@@ -34,7 +34,7 @@ class CheckTest {
     }
 
     @Test
-    void jsonOutputIsOneObjectWithKeysInOrder() {
+    void jsonOutputIsOneObjectWithTheExpectedKeysInAFixedOrder() {
         var run = Run.of("check", "two-phase-commit", "--format", "json", "--workers", "2");
         var json = run.json();
         assertEquals(
@@ -113,7 +113,7 @@ class CheckTest {
     }
 
     @Test
-    void violationReportsPropertyVariableValuesAndTrace() {
+    void jsonOfAViolationContainsTheClaimItsArgumentsAndTheTrace() {
         var json =
                 Run.of(
                                 "check",

@@ -73,7 +73,7 @@ class CiReportTest {
     }
 
     @Test
-    void violationIsLocatedAtTheViolatingAction() {
+    void sarifResultOfAViolationRefersToItsRuleAndASourceLine() {
         var run = Run.of("check", MODEL, "--format", "sarif");
         var log = run.json().getAsJsonArray("runs").get(0).getAsJsonObject();
         var result = log.getAsJsonArray("results").get(0).getAsJsonObject();

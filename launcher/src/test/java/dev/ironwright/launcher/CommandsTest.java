@@ -55,7 +55,7 @@ class CommandsTest {
     }
 
     @Test
-    void everyListedModelLoadsByItsName() {
+    void listCommandReportsAtLeastSixteenModels() {
         var models = Run.of("list", "--format", "json").json().getAsJsonArray("models");
         assertTrue(models.size() >= 16, "models=" + models.size());
     }
@@ -128,7 +128,7 @@ class CommandsTest {
 
     /// Text that roff would interpret as a request must be escaped.
     @Test
-    void theManualPageHasEveryCommand() {
+    void manPageHasSectionsForTheCheckRunAndManualCommands() {
         var run = Run.of("manual");
         assertEquals(0, run.exit());
         for (var name : List.of("check", "run", "manual")) {

@@ -136,7 +136,7 @@ class CourseTest {
 
     @Tag("integration")
     @Test
-    void packedLabLetsStudentsGradeItsPublicLevels() throws IOException {
+    void studentsCanGradeTheNonHiddenLevelsFromTheLabArchive() throws IOException {
         assertEquals(0, pack().exit());
         var student = folder.resolve("student");
         for (var name : packed()) {
@@ -167,7 +167,7 @@ class CourseTest {
     }
 
     @Test
-    void programOptionAddsIronwrightToTheLabArchive() throws IOException {
+    void packWithProgramOptionBundlesTheCheckerInTheLabArchive() throws IOException {
         var program = folder.resolve("ironwright-0.1.0.zip");
         try (var zip = FileSystems.newFileSystem(program, java.util.Map.of("create", "true"))) {
             Files.createDirectories(zip.getPath("/ironwright/bin"));

@@ -122,7 +122,7 @@ class EstimateTest {
             """;
 
     @Test
-    void estimateTriesItsBestAdviceWithoutEditingTheModelFile(@TempDir Path folder)
+    void applyOptionMeasuresTheBestSuggestedReductionWithoutEditingTheModel(@TempDir Path folder)
             throws IOException {
         var file = Files.writeString(folder.resolve("Tickets.java"), TICKETS);
         var run = Run.of("estimate", file.toString(), "--apply");

@@ -39,7 +39,7 @@ class FailuresTest {
     }
 
     @Test
-    void violationListsTheFalseConjuncts() {
+    void violationReportShowsWhichConjunctsAreFalse() {
         var tuple = tuple(failure("lock:forgets-the-epoch"), 0);
         assertEquals(
                 List.of("the holder knows the epoch: false", "the holder is the last one: true"),
@@ -56,7 +56,7 @@ class FailuresTest {
     }
 
     @Test
-    void wrongWitnessIsShownWithAValidOne() {
+    void reportSuggestsAValidWitnessWhenAnExistentialClaimPicksAWrongOne() {
         var tuple = tuple(failure("lock:wrong-witness"), 0);
         assertEquals("host1", tuple.getAsJsonObject("witness").get("source").getAsString());
         assertFalse(tuple.has("candidates"));
@@ -65,7 +65,7 @@ class FailuresTest {
     }
 
     @Test
-    void missingWitnessReportsTheNumberOfCandidates() {
+    void reportCountsTheCandidatesWhenAnExistentialClaimHasNoWitness() {
         var tuple = tuple(failure("lock:announces-the-next", "LockedWasTransferred"), 0);
         assertEquals(1, tuple.get("candidates").getAsLong());
         assertFalse(tuple.has("witness"));

@@ -52,7 +52,7 @@ class FrontEndAgreementTest {
         "philosophers, 100, false",
         "alternating-bit:unlucky, 100, false"
     })
-    void windowBannerMatchesTheCheckCommand(String modelName, int depth, boolean mustWarn) {
+    void guiBannerShowsTheSameVerdictAndWarningsAsTheCheckCommand(String modelName, int depth, boolean mustWarn) {
         var run = new RunViewModel(BackendServices.production().modelChecker(), threads);
         var model =
                 new BannerViewModel(
@@ -91,7 +91,7 @@ class FrontEndAgreementTest {
     }
 
     @Test
-    void windowAndCommandBothRefuseToMutateAViolatedModel() {
+    void guiAndCommandLineBothRefuseMutationTestingOfAFailingModel() {
         var modelName = "lock:announces-the-next";
         samples.startMutationTesting(subject(modelName), "");
         assertAgrees(
@@ -100,7 +100,7 @@ class FrontEndAgreementTest {
 
     @Tag("integration")
     @Test
-    void windowAndCommandBothRefuseToGenerateAViolatedModel(
+    void guiAndCommandLineBothRefuseCodeGenerationForAFailingModel(
             @TempDir Path window, @TempDir Path terminal) {
         var modelName = "lock:announces-the-next";
         samples.startCodeGeneration(subject(modelName), window, "");

@@ -78,7 +78,7 @@ class GradeTest {
 
     @Tag("integration")
     @Test
-    void unknownBoundInALevelIsReportedAsAnInvalidLab() throws IOException {
+    void labDefinitionWithAMisspeltBoundNameIsRejected() throws IOException {
         var lab = Files.readString(Path.of(LAB, "lab.json")).replace("lastTurn", "lastTurm");
         Files.writeString(folder.resolve("lab.json"), lab);
         var handout = Files.createDirectory(folder.resolve("handout"));
@@ -158,7 +158,7 @@ class GradeTest {
     }
 
     @Test
-    void jsonListsEachStudentsFilesAndUnassignedFiles() throws IOException {
+    void jsonListsTheFilesOfEachStudentAndFilesThatBelongToNoStudent() throws IOException {
         Files.writeString(folder.resolve("beta_18_902_report.pdf"), "%PDF");
         Files.writeString(folder.resolve("roster.csv"), "name");
         var json = Run.of("grade", LAB, "--all", folder.toString(), "--format", "json").json();

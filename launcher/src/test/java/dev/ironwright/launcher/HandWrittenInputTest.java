@@ -54,7 +54,7 @@ class HandWrittenInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GRANT.SCENARIO", "grant.Scenario"})
-    void scenarioIsReplayedWhateverTheCaseOfItsExtension(String name) throws IOException {
+    void scenarioFileExtensionIsCaseInsensitive(String name) throws IOException {
         var file = writeFile(name, "Grant\n\nmodel: lock\n\nhost0: Grant\n");
         var run = Run.of("scenario", file.toString());
         assertEquals(0, run.exit(), run.err());
@@ -83,7 +83,7 @@ class HandWrittenInputTest {
 
     @Tag("integration")
     @Test
-    void variantWithCapitalExtensionAndNoBreakSpacesIsApplied() throws IOException {
+    void variantFileWithUppercaseExtensionAndNonBreakingSpacesIsApplied() throws IOException {
         var model = writeFile("Ticket.JAVA", Files.readString(TICKET_SOURCE));
         var variantText = Files.readString(TICKET_SOURCE.resolveSibling("Ticket.keeps-it.variant"));
         var _ =
@@ -98,7 +98,7 @@ class HandWrittenInputTest {
     }
 
     @Test
-    void labWithNoBreakSpacesIsPackedWithoutTheAnswersOfACapitalizedScenario() throws IOException {
+    void packingALabRemovesAnswersDespiteUppercaseExtensionAndNonBreakingSpaces() throws IOException {
         var definition =
                 """
                 {_"title":_"Week_2", "files": ["A.SCENARIO"],

@@ -63,7 +63,7 @@ class InductTest {
     }
 
     @Test
-    void inductEitherDecidesARefinementOrReportsItAsNotChecked() {
+    void inductReportsARefinementAsHoldingBrokenOrNotChecked() {
         var json = induct(proof("--format", "json")).json();
         assertEquals(
                 "[{\"refinement\":\"HistoryOfHolders\",\"answer\":\"holds\"}]",
@@ -94,7 +94,7 @@ class InductTest {
     }
 
     @Test
-    void counterexampleHasTwoStatesALabelAndALemmaSkeleton() {
+    void counterexampleHasTwoStatesItsReachabilityAndALemmaTemplate() {
         var run = induct("--invariant", "MutualExclusion", "--format", "json");
         assertEquals(16, run.exit(), run.out() + run.err());
         assertEquals("not-inductive", run.json().get("verdict").getAsString());
@@ -163,7 +163,7 @@ class InductTest {
     }
 
     @Test
-    void invariantOverAnInboxIsInductive() throws IOException {
+    void votingModelThatReadsSetsOfReceivedPacketsIsProvedInductive() throws IOException {
         var run = ballot("has voted", "has voted");
         assertEquals(0, run.exit(), run.out() + run.err());
         // Three claims and the types, after each of two actions.
@@ -184,7 +184,7 @@ class InductTest {
     }
 
     @Test
-    void omittingTheVoterLemmaGivesADoubleVoteCounterexample() throws IOException {
+    void votingProofWithAMissingLemmaFailsAtTheCastVoteAction() throws IOException {
         var run = ballot("has voted", "has voted", "OneVoteEach");
         var obligation = failedObligation(run);
         assertEquals("Cast", obligation.get("action").getAsString());

@@ -143,7 +143,7 @@ class InferTest {
     }
 
     @Test
-    void verdictReportsAViolationAtLargerBounds() throws IOException {
+    void inferMentionsAViolationThatOccursOnlyAtLargerBounds() throws IOException {
         var file =
                 copy("SharedMessages", "new Receipt(round)", "new Receipt(round == 4 ? 5 : round)");
         var run = Run.of("infer", file.toString());

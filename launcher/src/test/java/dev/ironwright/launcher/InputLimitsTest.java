@@ -106,7 +106,7 @@ class InputLimitsTest {
     }
 
     @Test
-    void aDamagedTraceIsParsedOrRejected() {
+    void randomlyCorruptedTraceFileEitherParsesOrThrowsItfException() {
         var intact =
                 """
                 {"#meta":{"bounds":{"a":[1]},"classPath":["a"],"notes":[{"state":0,"text":"a"}]},"loop":0,"states":[

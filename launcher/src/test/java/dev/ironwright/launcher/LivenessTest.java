@@ -42,7 +42,7 @@ class LivenessTest {
                     iron-rsl:next-leader, clocks=0,             liveness:AnsweredByTheNextLeader, 0
                     lock,               fair=false,             '',                            151
                     """)
-    void theVerdictDecidesTheExitCode(String model, String set, String expect, int exit) {
+    void exitCodeFollowsFromTheLivenessVerdictAndTheExpectOption(String model, String set, String expect, int exit) {
         var words = new ArrayList<>(List.of(model));
         if (!set.isEmpty()) {
             words.addAll(List.of("--set", set));
@@ -55,7 +55,7 @@ class LivenessTest {
     }
 
     @Test
-    void jsonListsTheStagesOfALivenessProofChain() {
+    void jsonListsEachStepOfALivenessProofWithItsActionAndFairness() {
         var json = liveness("lock", "--set", "fair=true", "--format", "json").json();
         assertEquals("holds", json.get("verdict").getAsString());
         assertTrue(json.get("lasso").isJsonNull());
@@ -91,7 +91,7 @@ class LivenessTest {
     }
 
     @Test
-    void reportShowsTheCurrentProofStageInEachTraceState() {
+    void atOptionShowsWhichLivenessProofStepAppliesInEachTraceState() {
         var run = liveness("lock:goes-nowhere", "--at", writeLassoTrace());
         assertEquals(0, run.exit(), run.out() + run.err());
         var output = run.out().replaceAll("\\s+", " ");
@@ -105,7 +105,7 @@ class LivenessTest {
     }
 
     @Test
-    void jsonReportsTheCurrentProofStageOfOneState() {
+    void atOptionWithStateNumberReportsThatStatesLivenessProofStepAsJson() {
         var at = writeLassoTrace() + ":1";
         var json = liveness("lock:goes-nowhere", "--at", at, "--format", "json").json();
         var chain = json.getAsJsonArray("chains").get(1).getAsJsonObject();

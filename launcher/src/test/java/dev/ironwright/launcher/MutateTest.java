@@ -43,7 +43,7 @@ class MutateTest {
     }
 
     @Test
-    void listsSurvivorsWithTheirLinesAndTheScoreLast() throws IOException {
+    void reportListsSurvivingMutantsAsDiffsAndEndsWithTheMutationScore() throws IOException {
         var run = mutate(model("if (self.done)").toString(), "--kind", "send");
         assertEquals(0, run.exit(), run.out() + run.err());
         assertTrue(run.out().contains("Survived:"), run.out());
@@ -117,7 +117,7 @@ class MutateTest {
                     --save {}/new --for {}/none    | a file with a name on each line
                     --save {}/new --network lossy  | --network
                     """)
-    void invalidSaveRequestIsRejectedBeforeMutating(String options, String expectedMessage)
+    void invalidOptionsForSavingMutantsAreRejected(String options, String expectedMessage)
             throws IOException {
         Files.writeString(folder.resolve("mine.txt"), "mine");
         var words = new ArrayList<>(List.of("lock"));
@@ -155,7 +155,7 @@ class MutateTest {
 
     @Tag("integration")
     @Test
-    void everyMutantOfTheLockIsKilled() {
+    void everyMutantOfTheLockModelIsKilledOrEquivalent() {
         var json = mutate("lock", "--format", "json").json();
         assertEquals(10, json.get("killed").getAsInt(), json.toString());
         assertEquals(0, json.get("survived").getAsInt(), json.toString());

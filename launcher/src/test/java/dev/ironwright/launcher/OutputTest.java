@@ -60,7 +60,7 @@ class OutputTest {
     /// Earlier releases wrote these files without a checksum.
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void earlierOutputWithoutChecksumIsRecognizedByItsFormat(String option, String name)
+    void earlierOutputFileIsOverwrittenEvenIfItHasNoChecksum(String option, String name)
             throws IOException {
         var file = folder.resolve(name);
         assertEquals(FOUND, check(option, file).exit());

@@ -100,12 +100,12 @@ class PitfallsTest {
                     Node(0))) | Node(0))).faults(new Faults().crashes(Node.class, 1, n -> { assert false : "boom"; return n; }))
                     Node(0))) | Node(0))).shared(b).where(Node.class, Bounds.class, (n, m) -> { assert false : "boom"; return true; })
                     """)
-    void assertionsInSetupCallbacksAreChecked(String before, String after) throws IOException {
+    void failingAssertStatementInASetupCallbackIsAModelError(String before, String after) throws IOException {
         check(model("Asserts", ASSERT, "", before, after), "error", "boom");
     }
 
     @Test
-    void assertionsKillMutantsAndAreNotMutated() throws IOException {
+    void assertStatementsCanKillMutantsButAreNotMutatedThemselves() throws IOException {
         var out = Run.of("mutate", model("Asserts", "n < 2", "n < 4")).out();
         assertTrue(out.contains("AssertionError"), out);
         assertFalse(out.contains("Asserts.java:11"), out);
@@ -128,7 +128,7 @@ class PitfallsTest {
                 "new Faults().drops(1);",
                 "dev.ironwright.protocols.history.History.of(1).invoked(0, 1);"
             })
-    void checkRejectsAModelThatIgnoresAnImportantReturnValue(String statement) throws IOException {
+    void checkRejectsAModelThatDiscardsAReturnValueThatMustBeUsed(String statement) throws IOException {
         check(withStatement(statement), "error", "Asserts.java:11", "is discarded");
     }
 
@@ -173,7 +173,7 @@ class PitfallsTest {
     }
 
     @Test
-    void acceptsALambdaThatAClaimCalls() throws IOException {
+    void lambdaUsedAsAHelperInsideAClaimIsAccepted() throws IOException {
         var helper = "Invariant small = () -> a.state().n < 2; return small.holds();";
         check(
                 model("Asserts", ASSERT, "", "return a.state().n < 9;", helper),
@@ -200,12 +200,12 @@ class PitfallsTest {
                     ).over(Network.ORDERED) | a second .over
                     ).clocks(2).clocks(1) | a second .clocks
                     """)
-    void repeatedSetupSettingCausesAWarning(String calls, String warning) throws IOException {
+    void configuringTheSameSettingTwiceInSetupCausesAWarning(String calls, String warning) throws IOException {
         check(model("Twice", ".drops(1))", calls), "violated", warning);
     }
 
     @Test
-    void checkWarnsOnlyIfAClaimCouldNotSeeADuplicatePacket() throws IOException {
+    void checkWarnsOnlyIfAClaimReadsDuplicatePacketsAsOne() throws IOException {
         check(model("Window"), "holds", "OneUnderWay saw equal packets");
         assertTrue(summary(model("Window")).warnings().contains("equal packets"));
         assertFalse(check(model("Window", "== 3", "== 1"), "holds").contains("saw equal"));
@@ -254,7 +254,7 @@ class PitfallsTest {
     }
 
     @Test
-    void aClientMayAbandonAnOperation() throws IOException {
+    void linearizabilityIsStillCheckedWhenAClientAbandonsAnOperation() throws IOException {
         check(model("GivesUp"), "holds");
         check(model("GivesUp", "n : s.value", "n : 0"), "violated", "No sequential order explains");
     }

@@ -81,7 +81,7 @@ class ProjectTest {
     }
 
     @Test
-    void modelThatUsesOtherPackagesIsCheckedAndGenerated() throws IOException {
+    void checkAndGenerateAcceptAModelThatUsesOtherPackages() throws IOException {
         write("core/Rules.java", RULES);
         expect(0, "6 states", "check", model);
         expect(0, "", "generate", model, "--out", folder + "/generated");
@@ -132,7 +132,7 @@ class ProjectTest {
         "static acme.core.Rules.next, next",
         "static acme.core.Rules.*, next"
     })
-    void generatedCodeCallsOtherPackagesWithEveryKindOfImport(String imported, String call)
+    void generateSucceedsForEveryWayOfImportingAHelperFromAnotherPackage(String imported, String call)
             throws IOException {
         write("core/Rules.java", RULES);
         write(

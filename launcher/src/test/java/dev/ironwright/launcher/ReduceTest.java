@@ -120,7 +120,7 @@ class ReduceTest {
 
     /// The seeded bug: the action throws in one reachable host state.
     @Test
-    void actionThatFailsInSomeStateIsReportedAsNotTotal() throws IOException {
+    void actionThatThrowsInAReachableStateIsReportedAsNotTotal() throws IOException {
         Files.writeString(
                 folder.resolve("Gappy.java"),
                 """
@@ -164,7 +164,7 @@ class ReduceTest {
     }
 
     @Test
-    void coverageReportsWhichActionsAreTotal() {
+    void coverageReportMarksEveryActionOfTheLockModelAsTotalAndReducible() {
         var json = Run.of("check", "lock", "--coverage", "--format", "json").json();
         for (var action : json.getAsJsonObject("coverage").getAsJsonArray("totality")) {
             assertTrue(action.getAsJsonObject().get("total").getAsBoolean());

@@ -127,7 +127,7 @@ class ResumeTest {
     }
 
     @Test
-    void checkpointWithoutACodeDigestIsRecheckedOnlyOnFirstResume() throws IOException {
+    void checkpointWithoutAModelCodeHashIsRevalidatedOnlyOnFirstResume() throws IOException {
         var copy = copyOf("saved-leader-vote").toString();
         for (boolean first : List.of(true, false)) {
             var run =
@@ -181,7 +181,7 @@ class ResumeTest {
     @Tag("integration")
     @ParameterizedTest
     @CsvSource({"leader-vote, off", "leader-vote, on", "leader-lease, off"})
-    void searchesWithFaultsAndClocksResume(String model, String symmetry) {
+    void resumedSearchWithFaultsOrClocksMatchesAnUninterruptedSearch(String model, String symmetry) {
         var saved = folder.resolve(model).toString();
         var first =
                 Run.of(

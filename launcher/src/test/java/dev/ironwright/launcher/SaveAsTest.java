@@ -74,7 +74,7 @@ class SaveAsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"svg", "html", "mmd", "puml"})
-    void faultsOfAScenarioAreExportedDirectlyAndThroughATraceFile(String extension)
+    void diagramShowsInjectedFaultsWhetherExportedFromScenarioOrTraceFile(String extension)
             throws IOException {
         assertEquals(
                 0, export("set: hosts=2\n", STEPS_WITH_FAULTS, "indirect." + extension).exit());
@@ -100,7 +100,7 @@ class SaveAsTest {
     }
 
     @Test
-    void hiddenActionIsOmittedFromTheExportButItsFaultsRemain() throws IOException {
+    void hideOptionOmitsAnActionFromTheDiagramButKeepsInjectedFaults() throws IOException {
         export("set: hosts=2\n", STEPS_WITH_FAULTS, "all.mmd");
         var scenario = folder.resolve("count.scenario").toString();
         var file = folder.resolve("hidden.mmd");

@@ -62,7 +62,7 @@ class ScenarioTest {
     }
 
     @Test
-    void scenarioThatExceedsTheBoundsIsReplayedButCannotStartASearch() throws IOException {
+    void scenarioBeyondTheModelBoundsReplaysWithLiftBoundsButCannotStartASearch() throws IOException {
         var step = "server0: StartElection\n";
         var boundedScenario = "Three terms\nmodel: raft\n" + step + step;
         assertEquals(17, Run.of("scenario", file(boundedScenario + step)).exit());
@@ -200,7 +200,7 @@ class ScenarioTest {
     }
 
     @Test
-    void shortestContinuationIsPrintedInScenarioSyntax() throws IOException {
+    void untilOptionPrintsTheShortestPathToTheConditionAsScenarioSteps() throws IOException {
         var whole = folder.resolve("whole.scenario");
         var run =
                 Run.of(
@@ -236,7 +236,7 @@ class ScenarioTest {
                     lock                     | --until           | host0.epoch == 100     | 18
                     lock                     | --until           | host0                  | 151
                     """)
-    void searchCanStartFromAModelWithoutAScenario(
+    void scenarioCommandCanSearchFromAModelNameInsteadOfAScenarioFile(
             String model, String option, String value, int exit) {
         assertEquals(exit, Run.of("scenario", model, option, value).exit());
     }
@@ -321,7 +321,7 @@ class ScenarioTest {
     }
 
     @Test
-    void jsonKeysAreInOrder() throws IOException {
+    void jsonOutputHasTheExpectedKeysInAFixedOrder() throws IOException {
         var json = Run.of("scenario", file(STORY), "--format", "json").json();
         assertEquals(
                 List.of(
@@ -345,7 +345,7 @@ class ScenarioTest {
     }
 
     @Test
-    void exportedTraceIsAcceptedByTheModel() throws IOException {
+    void traceExportedFromAScenarioIsAcceptedByTheTraceCommand() throws IOException {
         var trace = folder.resolve("told.itf.json").toString();
         assertEquals(0, Run.of("scenario", file(STORY), "--trace", trace).exit());
         assertEquals(0, Run.of("trace", trace).exit());

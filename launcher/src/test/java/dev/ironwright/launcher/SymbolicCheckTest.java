@@ -40,7 +40,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void symbolicSearchReportsNullForExplicitOnlyStatistics() {
+    void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
         var json =
                 Run.of(
                                 "check",
@@ -112,7 +112,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void aConstraintThatPreventsSaturationIsReported() throws IOException {
+    void reportShowsThatSaturationIsOffWhenAConstraintRelatesTwoHosts() throws IOException {
         var constraint =
                 "record Near(At<Counter> a, At<Counter> b) implements Constraint { public boolean"
                         + " holds() { return a.state().n - b.state().n < 3; } }";
@@ -159,7 +159,7 @@ class SymbolicCheckTest {
     /// of states instead of time.
     @Tag("integration")
     @Test
-    void incompleteCheckAndEstimateRecommendSymbolicSearch() throws IOException {
+    void checkAndEstimateRecommendSymbolicSearchWhenALargeModelHitsALimit() throws IOException {
         var model = counters("set: hosts=2\n");
 
         System.setProperty(SymbolicTrial.STATE_BUDGET_PROPERTY, "10000000000000");
@@ -191,7 +191,7 @@ class SymbolicCheckTest {
 
     @Tag("integration")
     @Test
-    void generateTestsTheSameTransitionsAfterSymbolicAndExplicitSearch() {
+    void generatedCodeIsComparedOnTheSameTransitionsAfterSymbolicOrExplicitSearch() {
         var explicit =
                 Run.of("generate", "two-phase-commit", "--out", folder.resolve("a").toString());
         var symbolic =

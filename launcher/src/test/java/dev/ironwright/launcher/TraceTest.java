@@ -35,7 +35,7 @@ class TraceTest {
     }
 
     @Test
-    void traceIsAcceptedByItsOwnModel() {
+    void traceReplaysSuccessfullyOnTheModelThatProducedIt() {
         var run = Run.of("trace", file.toString());
         assertEquals(0, run.exit(), run.err());
         assertTrue(
@@ -138,7 +138,7 @@ class TraceTest {
     @Tag("integration")
     @ParameterizedTest
     @CsvSource({"die-hard", "missionaries", "philosophers", "paxos:forgets-vote"})
-    void everyKindOfWrittenTraceFileIsAcceptedUnchanged(String model) {
+    void deadlockAndViolationTracesWrittenByCheckReplaySuccessfully(String model) {
         var check = Run.of("check", model, "--trace", file.toString());
         assertTrue(check.exit() == 11 || check.exit() == 12, check.err());
         var run = Run.of("trace", file.toString());

@@ -198,7 +198,7 @@ class VacuityTest {
     }
 
     @Test
-    void unnecessaryFairnessGetsAWarning() throws IOException {
+    void fairnessAssumptionThatLivenessDoesNotNeedIsReportedAsUnneeded() throws IOException {
         var run = check(".weaklyFair(Switch.class)", ".weaklyFair(Switch.class, Hear.class)");
         assertEquals(0, run.exit(), run.out() + run.err());
         assertEquals("[\"weak fairness of Hear\"]", unneededFairness(run));

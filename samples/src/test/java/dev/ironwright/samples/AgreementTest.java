@@ -68,7 +68,7 @@ class AgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void stepperAndReferenceComputeSameSuccessors(Network network) {
+    void successorGeneratorAndReferenceExplorerComputeTheSameSuccessors(Network network) {
         LongStream.range(0, 40)
                 .map(Seeds::of)
                 .forEach(seed ->

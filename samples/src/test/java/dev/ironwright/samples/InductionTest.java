@@ -107,7 +107,7 @@ class InductionTest {
                     HolderIsLast         | TransferIsHistory after Grant; PastIsPast after Grant
                     PastIsPast           | HolderIsLast after Accept
                     """)
-    void lockInvariantsAreNotInductiveWithoutAnyOneLemma(String dropped, String expected) {
+    void removingAnyLemmaMakesTheLockInvariantsNonInductive(String dropped, String expected) {
         var report = checkInduction(Lock.class, SMALL_RING, without(LOCK, dropped));
         assertEquals(expected, failedObligations(report));
         assertUnreachable(report);
@@ -147,7 +147,7 @@ class InductionTest {
     }
 
     @Test
-    void paxosLemmasImplyOnlyOneOfTheExtraLemmas() {
+    void paxosLemmasDoNotImplyTwoOfTheExtraLemmas() {
         var report =
                 checkInduction(
                         PaxosProof.class,

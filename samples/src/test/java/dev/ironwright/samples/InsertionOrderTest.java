@@ -23,7 +23,7 @@ class InsertionOrderTest {
         "iron-kv, ironkv.Deliveries, resent",
         "iron-rsl, ironrsl.Learner$LearnerTuple, received2bMessageSenders"
     })
-    void orderOfSetIsIgnored(String sample, String className, String fieldName)
+    void insertionOrderOfSetFieldsInSamplesDoesNotDistinguishStates(String sample, String className, String fieldName)
             throws ReflectiveOperationException {
         var model = Loader.load(sample).model();
         var field =

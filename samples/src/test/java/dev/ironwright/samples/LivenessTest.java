@@ -59,7 +59,7 @@ class LivenessTest {
     }
 
     @Test
-    void livenessUnderStateConstraintIsReportedAsBounded() {
+    void livenessUnderAStateConstraintIsReportedAsHoldingOnlyWithinIt() {
         var verdict = check("alternating-bit", "fair=true").report().verdict();
         assertTrue(
                 verdict instanceof Verdict.HoldsWithin(var limit, var _, var _)
@@ -99,7 +99,7 @@ class LivenessTest {
                     iron-rsl:needs-everybody,            DISABLED
                     leader-lease:lends-for-longer,       LATE
                     """)
-    void failedStageOfProofChainReportsWhyItFailed(String model, ProofLinkReport.FlawKind kind) {
+    void invalidStepOfALivenessProofIsReportedWithItsKindOfFlaw(String model, ProofLinkReport.FlawKind kind) {
         var flaws =
                 check(model, "").claimResults().stream()
                         .flatMap(claim -> claim.chainReports().stream())
@@ -120,7 +120,7 @@ class LivenessTest {
                     iron-kv:hears-no-ack, true,  false
                     iron-kv:lossy,        true,  true
                     """)
-    void seededBugBreaksExpectedStagesOfProofChain(String model, boolean taken, boolean acked) {
+    void seededBugInvalidatesExactlyTheExpectedStepsOfTheLivenessProof(String model, boolean taken, boolean acked) {
         var links =
                 check(model, "keys=1").claimResults().stream()
                         .flatMap(claim -> claim.chainReports().stream())
@@ -134,14 +134,14 @@ class LivenessTest {
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
-    void failedLivenessProofIsNotReportedAsAViolation(String model) {
+    void invalidLivenessProofIsReportedAsABrokenProofRatherThanAViolation(String model) {
         var claim = check(model, "").claimResults().getFirst();
         assertTrue(claim.verdict() instanceof LivenessVerdict.BrokenProofChain);
     }
 
     @Tag("integration")
     @Test
-    void timedStageOfProofChainReportsItsTimingAssumption() {
+    void livenessProofStepThatDependsOnClocksIsReportedAsTimeDependent() {
         var timings =
                 check("leader-lease:in-time", "").claimResults().getFirst().chainReports().stream()
                         .map(ProofChainReport::linkReports)
@@ -166,7 +166,7 @@ class LivenessTest {
 
     @Tag("long")
     @Test
-    void ironRslViewChangeLivenessHoldsWithSoundProofChain() {
+    void ironRslViewChangeIsLiveAndEveryStepOfItsProofIsValid() {
         var report = check("iron-rsl:next-leader", "");
         assertEquals("holds", report.report().verdict().label());
         var chain = report.claimResults().getFirst().chainReports().getFirst();
@@ -176,7 +176,7 @@ class LivenessTest {
     }
 
     @Test
-    void validProofChainReportsFairnessUsedByEachStage() {
+    void validLivenessProofReportsTheFairnessAssumptionOfEachStep() {
         var chains = check("lock", "fair=true").claimResults().getFirst().chainReports();
         assertTrue(chains.stream().allMatch(ProofChainReport::areAllLinksValid));
         assertEquals(

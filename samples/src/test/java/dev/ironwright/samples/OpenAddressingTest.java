@@ -40,7 +40,7 @@ class OpenAddressingTest {
 
     @Tag("long")
     @Test
-    void concurrentSetHoldsWithThreeThreads() {
+    void concurrentSetNeitherLosesNorDuplicatesKeysWithThreeThreads() {
         concurrentSetNeitherLosesNorDuplicatesKeys("3", "3", "2", "93_369");
     }
 }

@@ -105,7 +105,7 @@ class ScenariosTest {
                 "TwoLeadersAtOnce",
                 "VoteIsCarriedOver",
             })
-    void eachIronRslFeatureGoalHasScenario(String goal) {
+    void everyIronRslFeatureGoalIsReachedByABundledScenario(String goal) {
         assertTrue(
                 scenarios()
                         .filter(it -> it.modelName().equals("iron-rsl"))

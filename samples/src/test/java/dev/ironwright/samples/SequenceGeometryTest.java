@@ -54,7 +54,7 @@ class SequenceGeometryTest {
     @Tag("integration")
     @ParameterizedTest
     @MethodSource("scenarios")
-    void shippedScenarioIsReadable(Path file) throws IOException {
+    void sequenceDiagramOfEveryBundledScenarioHasALegibleLayout(Path file) throws IOException {
         var parsed = Scenario.parse(file.toString(), Files.readString(file));
         // An unanswered question would hide the steps after it.
         var scenario =
@@ -71,7 +71,7 @@ class SequenceGeometryTest {
     }
 
     @Test
-    void randomTracesAreReadable() {
+    void sequenceDiagramsOfRandomTracesHaveALegibleLayout() {
         for (int seed = 0; seed < 40; seed++) {
             assertReadable(random(new SplittableRandom(Seeds.of(seed))));
         }

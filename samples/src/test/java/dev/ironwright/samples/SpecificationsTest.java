@@ -61,7 +61,7 @@ class SpecificationsTest {
 
     @ParameterizedTest
     @MethodSource("specifications")
-    void specificationHasOnlySharedStateActions(String name) throws ReflectiveOperationException {
+    void everyActionOfASpecificationIsASharedVariableAction(String name) throws ReflectiveOperationException {
         var type = Class.forName(name).asSubclass(Specification.class);
         var model = Model.of(type);
         assertTrue(name.endsWith("Spec"));

@@ -104,7 +104,7 @@ class SymbolicSamplesTest {
                     multi-paxos,               lastBallot, 3, 100976608
                     iron-rsl:full-view-change, slots,      1, 968848996
                     """)
-    void largeConfigurationHoldsWithExpectedStateCount(
+    void symbolicSearchVerifiesLargeModelsWithTheExpectedStateCount(
             String modelName, String bound, String value, long states) {
         var report =
                 SeededBugsTest.check(instance(Loader.load(modelName)).with(bound, value), SYMBOLIC);

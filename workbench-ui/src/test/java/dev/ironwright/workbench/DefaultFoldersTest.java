@@ -23,7 +23,7 @@ class DefaultFoldersTest {
     }
 
     @Test
-    void outputFolderAvoidsUnrelatedProjectsButReusesEarlierGeneratedOutput(@TempDir Path parent)
+    void defaultOutputFolderSkipsAnUnrelatedProjectButReusesAGeneratedOne(@TempDir Path parent)
             throws IOException {
         var taken = Files.createDirectory(parent.resolve("lock-generated"));
         Files.createFile(taken.resolve("pom.xml"));

@@ -158,7 +158,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void manualExplorationRestartsForANewModelAndIsOutdatedByNewBounds() {
+    void explorationRestartsWhenModelChangesAndIsMarkedOutdatedWhenBoundsChange() {
         open("lock");
         window.manualExploration().beginIfNeeded();
         settle();

@@ -87,7 +87,7 @@ class CodeDigestTest {
 
     /// A different value would make every stored checkpoint need a recheck.
     @Test
-    void digestMatchesReleasedVersions() {
+    void codeDigestIsTheSameAsInEarlierReleases() {
         assertEquals(
                 Optional.of("fff32c39f92cc6200ffe2f4495fcfe2dfe2735b202ce8c0c2b673ed4f9cd1bc1"),
                 digest());
@@ -102,7 +102,7 @@ class CodeDigestTest {
     }
 
     @Test
-    void rewrittenClassChangesTheDigestOnlyIfItComparesReferences() {
+    void instrumentingAClassChangesTheDigestOnlyIfTheClassComparesReferences() {
         var releasedDigest = digest();
         files.put("util/Sums.rewritten", new byte[0]);
         assertEquals(releasedDigest, digest());

@@ -55,7 +55,7 @@ class LibraryMethodsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void listedMethodHasItsDeclaredEffect(Entry entry) throws ReflectiveOperationException {
+    void libraryMethodDependsOnIterationOrderOnlyAsDeclared(Entry entry) throws ReflectiveOperationException {
         var method = resolve(entry);
         int completedTrials = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
@@ -78,7 +78,7 @@ class LibraryMethodsTest {
 
     @ParameterizedTest
     @MethodSource("entriesIgnoringComparator")
-    void listedMethodIgnoresComparator(Entry entry) throws ReflectiveOperationException {
+    void methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(Entry entry) throws ReflectiveOperationException {
         var method = resolve(entry);
         int completedTrials = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
@@ -90,9 +90,9 @@ class LibraryMethodsTest {
     }
 
     @Test
-    void lookupListedAsIgnoringComparatorFails() {
+    void declaringThatCollectionContainsIgnoresTheComparatorFailsValidation() {
         var entry = new Entry(Collection.class, "contains(Object)", Effect.IGNORES);
-        assertThrows(AssertionError.class, () -> listedMethodIgnoresComparator(entry));
+        assertThrows(AssertionError.class, () -> methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(entry));
     }
 
     /// Calls a library method with random operands, one of which is a sorted set or map.
@@ -148,12 +148,12 @@ class LibraryMethodsTest {
 
     @ParameterizedTest
     @MethodSource("wrongEntries")
-    void wrongOrUntestableEntryFails(Entry entry) {
-        assertThrows(AssertionError.class, () -> listedMethodHasItsDeclaredEffect(entry));
+    void wrongOrUntestableEffectDeclarationOfALibraryMethodFailsValidation(Entry entry) {
+        assertThrows(AssertionError.class, () -> libraryMethodDependsOnIterationOrderOnlyAsDeclared(entry));
     }
 
     @Test
-    void noMethodIsListedTwice() {
+    void effectTableListsEachLibraryMethodOnlyOnce() {
         for (var entry : entries()) {
             assertFalse(
                     entries().stream()

@@ -122,7 +122,7 @@ class FastValueHasherTest {
 
     @ParameterizedTest
     @MethodSource("ambiguous")
-    void isPlainReturnsFalseWhenHashCannotIdentifyTheValue(Object value) {
+    void isHashableReturnsFalseWhenHashCannotIdentifyTheValue(Object value) {
         assertFalse(hash.isHashable(value));
         assertFalse(hash.isHashable(new Node(List.of(value), null)));
     }

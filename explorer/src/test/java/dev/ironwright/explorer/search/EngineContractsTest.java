@@ -48,7 +48,7 @@ class EngineContractsTest {
     private final Tables tables = new Tables(Model.of(Toggle.class).within(new Bounds()));
 
     @Test
-    void cachedTransitionsMatchTheirSourceStateButNotItsSuccessor() {
+    void cachedTransitionInputsMatchTheSourceStateButNotTheSuccessorState() {
         var state = tables.initial().getFirst();
         var rows = new Row[tables.rowsAtMost()];
         assertEquals(1, tables.rowsOf(state, rows));

@@ -56,7 +56,7 @@ class ChunkLogTest {
     /// The budgets hold no chunk, a few chunks, or all of them.
     @ParameterizedTest
     @ValueSource(longs = {0, 10_000, 200_000, 1 << 30})
-    void statesAndPredecessorsAreReadBackUnderAnyMemoryBudget(long memoryBudget) {
+    void storedStatesAndPredecessorsAreReadBackIntactUnderAnyMemoryBudget(long memoryBudget) {
         try (var log = ChunkLog.createTemporary(memoryBudget)) {
             var sizes = new int[CHUNKS];
             for (int i = 0; i < CHUNKS; i++) {

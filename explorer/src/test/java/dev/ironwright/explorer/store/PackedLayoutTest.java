@@ -92,7 +92,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void stateLongerThanLayoutFitsOnlyIfExtraEntriesAreZero() {
+    void stateVectorLongerThanLayoutFitsOnlyIfItsExtraElementsAreZero() {
         var layout = new PackedLayout(new int[] {4});
         assertTrue(fits(layout, new int[] {15, 0, 0}, 3));
         assertFalse(fits(layout, new int[] {15, 0, 1}, 3));

@@ -65,7 +65,7 @@ class StateTreeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void concurrentThreadsGetSameNumberForSamePair(int seed) throws InterruptedException {
+    void concurrentThreadsInterningTheSamePairGetTheSameId(int seed) throws InterruptedException {
         var pairs = new PairInterner(new AtomicInteger(-1));
         var found = new int[4][100_000];
         var threads = new Thread[4];

@@ -50,7 +50,7 @@ class CheckProtocolTest {
     }
 
     @Test
-    void anAnnotatedClassIsCheckedBeforeItsTests() {
+    void failingClassLevelCheckPreventsTheTestsOfTheClassFromStarting() {
         var summary = run(OnAClass.class);
         assertEquals(0, summary.getTestsStartedCount());
         assertFails(summary, "Holds: ");

@@ -86,7 +86,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void livenessThatReliesOnConstraintPassesOnlyIfConstraintIsAssumed() {
+    void livenessCheckIsInconclusiveUnlessTheConstraintItNeedsIsAnAssumption() {
         var message = messageOf(ProtocolCheck.of(new Bounded()));
         assertTrue(
                 message.contains("inconclusive") && message.contains("step constraint Few"),
@@ -136,7 +136,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void theTraceCommandNamesTheModelIndependentlyOfTheWorkingDirectory() {
+    void suggestedTraceCommandUsesAbsolutePaths() {
         var message = messageOf(ProtocolCheck.of(new Ticket()).variant("keeps-it").expect("holds"));
         var command = message.lines().toList().getLast().replace("'", "");
         var here = Path.of("").toAbsolutePath().toString().replace('\\', '/').replace("'", "");
@@ -145,7 +145,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void suggestedTraceCommandHasNoReplayFlagWhenProtocolIsNestedClass() {
+    void suggestedTraceCommandDisablesReplayWhenProtocolIsANestedClass() {
         var message = messageOf(ProtocolCheck.of(new Counter()));
         assertTrue(message.endsWith(" --no-replay"), message);
     }
@@ -158,7 +158,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void overflowIsAnErrorAsOnTheCommandLine() {
+    void integerOverflowInTheModelGivesTheErrorVerdict() {
         ProtocolCheck.of(new Counter()).expect("error").run();
         var message = messageOf(ProtocolCheck.of(new Counter()));
         assertTrue(message.startsWith("Error: "), message);
@@ -190,7 +190,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void misspeltVerdictBoundClaimOrVariantIsRejected() {
+    void misspeltNameOfAVerdictOrBoundOrClaimOrVariantIsRejected() {
         var check = ProtocolCheck.of(new Ticket());
         assertThrows(IllegalArgumentException.class, () -> check.expect("holdz"));
         assertThrows(IllegalArgumentException.class, () -> check.set("hosts"));

@@ -39,7 +39,7 @@ class CommutingAgreementTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void sleepSetsPreserveEveryState(Network network) {
+    void searchWithSleepSetsStillVisitsEveryState(Network network) {
         Sweeps.inParallel(Sweeps.range(0, SEEDS), network, CommutingAgreementTest::assertAgreement);
     }
 

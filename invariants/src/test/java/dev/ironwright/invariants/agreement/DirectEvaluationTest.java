@@ -103,7 +103,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void actionTotalityReportIsTheSameWithAndWithoutStepCache() {
+    void reportOnWhichActionsAreTotalIsTheSameWithAndWithoutStepCache() {
         var instance = grid("", "");
         assertEquals(
                 TotalityReport.ofEachAction(Agreement.check(instance, PLAN.withAllCells())),
@@ -150,7 +150,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void searchRestartsWhenModelDistinguishesValuesThatAreEqual() {
+    void violationThatDependsOnIterationOrderOfEqualSetsIsFound() {
         var instance =
                 grid(
                         """

@@ -136,7 +136,7 @@ class EqualValuesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void aConstantKeepsItsIdentityOnACluster(int seed) {
+    void referenceComparisonWithAConstantFindsTheViolationOnACluster(int seed) {
         var report = checkOnCluster(source("Id", "b ? Id.ONE : Ids.TWO", "v != Ids.TWO"), seed);
         assertEquals("violated:Holds", label(report.verdict()));
     }

@@ -96,7 +96,7 @@ class ObservedDifferencesTest {
 
     @ParameterizedTest
     @MethodSource("observedCases")
-    void expressionThatObservesDifferenceIsBothTrueAndFalse(String line) {
+    void equalValuesThatAnExpressionCanDistinguishAreBothExplored(String line) {
         var instance = instance(line);
         for (var mode : List.of(Optimizations.ON, Optimizations.DIRECT, Optimizations.OFF)) {
             var report = check(instance, mode);
@@ -108,7 +108,7 @@ class ObservedDifferencesTest {
 
     @ParameterizedTest
     @MethodSource("ignoredCases")
-    void ignoredDifferenceAddsAStateOnlyWithoutOptimizations(String line) {
+    void equalValuesThatModelCannotDistinguishAreMergedOnlyWithOptimizations(String line) {
         var instance = instance(line);
         for (var mode : List.of(Optimizations.ON, Optimizations.DIRECT, Optimizations.OFF)) {
             var report = check(instance, mode);

@@ -285,7 +285,7 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void packetsSentToSelfMatchReferenceExplorer(Network network) {
+    void checkerMatchesReferenceExplorerWhenAHostSendsPacketsToItself(Network network) {
         var found = assertAgreement(Diary.class, network);
         assertEquals(network.consumes() ? "deadlock" : "holds", found.verdict());
         // A queue that only a loss can unblock is a deadlock, which ends the search early.
@@ -305,7 +305,7 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void requestReplyProtocolMatchesReferenceExplorer(Network network) {
+    void checkerMatchesReferenceExplorerOnARequestReplyProtocol(Network network) {
         var found = assertAgreement(Service.class, network);
         assertEquals(
                 network.consumes() ? Optional.of("CalledBefore") : Optional.of("RepliedInOrder"),

@@ -71,7 +71,7 @@ class PersistentCollectionsTest {
                     IntTreePMap<HostId> | IntTreePMap.empty() | all.plus(all.size(), id) | 16
                     ImmutableTable<Integer, Integer, HostId> | ImmutableTable.of() | ImmutableTable.<Integer, Integer, HostId>builder().putAll(all).put(0, all.size(), id).build() | 16
                     """)
-    void symmetryReducesStatesToTheNumberOfJoinedWorkers(
+    void symmetryReductionMergesStatesWhoseCollectionsDifferOnlyInHostIds(
             String type, String empty, String update, int states) {
         var instance = instance(type, empty, update);
         var plan = Plan.DEFAULT.withWorkers(1);

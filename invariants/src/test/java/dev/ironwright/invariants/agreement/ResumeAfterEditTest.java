@@ -128,7 +128,7 @@ class ResumeAfterEditTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void checkpointIsRecheckedOnceAfterEditThatAffectsNoSavedState(boolean cluster) {
+    void resumeAfterHarmlessModelEditRevalidatesTheCheckpointOnlyOnce(boolean cluster) {
         var edited = compile(MODEL.replace("91", "8"));
         var checkpointFolder = save(cluster);
         assertTrue(needsRecheck(edited, checkpointFolder));

@@ -112,7 +112,7 @@ class ResumeAgreementTest {
     }
 
     @Test
-    void resumeRejectsEveryDamagedFileOfSavedStates() throws IOException {
+    void resumeFailsIfAnyStateFileOfTheCheckpointIsDamagedOrMissing() throws IOException {
         var search = SavedSearch.over(Network.ORDERED, Identity.FINGERPRINT);
         var _ = check(search.instance(), search.plan().withMaxDepth(2), folder, Origin.ANEW, true);
         List<Path> files;

@@ -46,7 +46,7 @@ class SourceAgreementTest {
 
     @Tag("integration")
     @Test
-    void loadedModelsMatchReferenceExplorer() {
+    void checkerMatchesReferenceExplorerOnModelsCompiledFromSource() {
         assertAgreement(Sweeps.anchoredRange(0, 30));
     }
 

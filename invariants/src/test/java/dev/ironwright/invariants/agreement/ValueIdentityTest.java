@@ -110,7 +110,7 @@ class ValueIdentityTest {
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1).withDeadlock(false);
 
     @Test
-    void compareAndSetOnRecordsSucceedsInEverySearch() {
+    void referenceComparisonOfEqualRecordsIsTrueInEverySearchMode() {
         assertVerdictInEverySearch(
                 "violated", compareAndSet("Epoch", "new Epoch(2)", "stored == copy"));
     }
@@ -134,13 +134,13 @@ class ValueIdentityTest {
                     Epoch | force ? new Epoch(1) : Epoch.FIRST | copy == List.of(Epoch.FIRST).get(0) | holds
                     Epoch | force ? Epoch.FIRST : new Epoch(1) | stored == copy | violated
                     """)
-    void referenceComparisonHasOneMeaningInEverySearch(
+    void referenceComparisonGivesTheSameVerdictInEverySearchMode(
             String type, String value, String comparison, String verdict) {
         assertVerdictInEverySearch(verdict, compareAndSet(type, value, comparison));
     }
 
     @Test
-    void compareAndSetSucceedsOnACluster() {
+    void referenceComparisonOfEqualRecordsIsTrueInAClusterSearch() {
         var instance = compareAndSet("Epoch", "new Epoch(2)", "stored == copy");
         try (var cluster = new SimulatedCluster(instance, new SplittableRandom(Seeds.of(0)))) {
             var report =
@@ -162,7 +162,7 @@ class ValueIdentityTest {
                 "Objects.hash(Table.ORDERS, 1)",
                 "Optional.of(Set.of(Table.ORDERS)).map(Object::hashCode).get()"
             })
-    void fieldCacheAndSecondLoadSelectTheSameShardByEnumHash(String hash) {
+    void modelUsingEnumHashCodesGivesTheSameViolationWhenReloadedForSymbolicSearch(String hash) {
         var source = SHARDS.replace("$HASH", hash);
         var verdict = Agreement.check(instance(source), PLAN).verdict();
         var trace = assertInstanceOf(Verdict.Violated.class, verdict).trace();
@@ -174,7 +174,7 @@ class ValueIdentityTest {
     }
 
     @Test
-    void hashCodeOfAnObjectWithoutEqualsIsAnErrorWithALine() {
+    void identityHashCodeInAModelIsReportedAsAnErrorWithItsSourceLine() {
         var instance = instance(SHARDS.replace("$HASH", "new int[1].hashCode()"));
         var error =
                 assertInstanceOf(Verdict.Failed.class, Agreement.check(instance, PLAN).verdict())
@@ -185,7 +185,7 @@ class ValueIdentityTest {
 
     @Tag("integration")
     @Test
-    void samplingWithoutAssertionsFindsAViolationThatTheInstrumentedCopyMisses()
+    void violationMissedByInstrumentedModelIsStillFoundWithAssertionsDisabled()
             throws IOException, InterruptedException {
         var command =
                 JavaCommand.of(

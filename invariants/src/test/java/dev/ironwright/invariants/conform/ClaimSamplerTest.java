@@ -53,7 +53,7 @@ class ClaimSamplerTest {
                     instance, 10, List.of(new ConstantState.Stone(2)), Optional.empty());
 
     @Test
-    void slowClaimsAreReportedAndThenSkipped() {
+    void claimThatTimesOutIsReportedOnceAndSkippedAfterwards() {
         var claims = new ClaimSampler(instance, Duration.ofNanos(-1));
         assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));
         assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));

@@ -240,7 +240,7 @@ class LogReplayerTest {
     }
 
     @Test
-    void externalClientIsAddedAsHost() throws IOException {
+    void unknownClientThatAppearsInALogIsAddedAsAHost() throws IOException {
         var follower = follower(AMPLE_MEMORY);
         write("player1", hit("player1", "fan123456", 7, 1));
         assertConforms(1, follower);
@@ -270,7 +270,7 @@ class LogReplayerTest {
     }
 
     @Test
-    void memoryLimitDropsOldStepsWithoutFalseAlarms() throws IOException {
+    void replayAtMemoryLimitDropsOldStepsAndStillConforms() throws IOException {
         var follower = follower(new MemoryLimits(2, 1));
         for (int hits = 1; hits < 4; hits++) {
             write("player0", serve("player0", "player1", hits));

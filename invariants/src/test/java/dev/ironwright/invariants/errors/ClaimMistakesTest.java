@@ -238,7 +238,7 @@ class ClaimMistakesTest {
     }
 
     @Test
-    void nondeterministicClaimIsReportedAsUnstable() {
+    void claimWithDifferentResultsForTheSameValuesIsReportedAsAModelError() {
         var report = Failures.report(WithUnstableClaim.class, Plan.DEFAULT.withWorkers(1));
         var failed = (Verdict.Failed) report.verdict();
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());

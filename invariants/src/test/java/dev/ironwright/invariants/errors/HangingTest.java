@@ -257,7 +257,7 @@ class HangingTest {
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"Ponders", "Sleeper", "Look", "Counter"})
-    void hangInClaimOrGhostUpdateOrFilterOrInitializerIsReported(String name) {
+    void hangInAClaimGhostUpdatePacketFilterOrInitializerIsReportedByName(String name) {
         var protocol = PROTOCOLS_BY_HANGING_TYPE.get(name);
         var mistake =
                 assertHangReported(Failures.report(protocol, SHORT_STEP_TIMEOUT.withWorkers(2)));

@@ -196,7 +196,7 @@ class SetupMistakesTest {
     }
 
     @Test
-    void inboxActionOnNonDuplicatingNetworkIsRejected() {
+    void actionThatReadsAllReceivedPacketsIsRejectedUnlessNetworkIsDuplicating() {
         var mistake = assertRejected(Reads.class);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(
@@ -252,7 +252,7 @@ class SetupMistakesTest {
     }
 
     @Test
-    void errorForClaimOverUnusedSharedVariablesSuggestsAddingAnAction() {
+    void claimOnSharedVariablesThatNoActionUsesIsRejectedWithARemedy() {
         var mistake = assertRejected(UnusedShared.class);
         assertEquals(
                 "Unchanged reads the shared variables Other, which no action uses", mistake.what());

@@ -160,7 +160,7 @@ class StepMistakesTest {
     }
 
     @Test
-    void nondeterministicStepIsReportedAsUnstable() {
+    void stepWithDifferentResultsForTheSameStateIsReportedAsAModelError() {
         var failed = Failures.of(ImpureCounter.class);
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertEquals(Optional.of("Count"), failed.mistake().site().action());
@@ -232,7 +232,7 @@ class StepMistakesTest {
     }
 
     @Test
-    void sharedActionThatSendsIsReported() {
+    void sendingAPacketFromASharedVariableActionIsAModelError() {
         var mistake = Failures.of(SendsFromSharedAction.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(mistake.what().contains("action Shout"), mistake::what);
@@ -267,7 +267,7 @@ class StepMistakesTest {
     }
 
     @Test
-    void inboxFilterThatThrowsIsReported() {
+    void exceptionInAnActionsPacketFilterIsReportedWithItsTrace() {
         var failed = Failures.of(ThrowingFilter.class);
         assertEquals(Mistake.Kind.STEP_THREW, failed.mistake().kind());
         assertTrue(failed.mistake().what().contains("Look"), failed.mistake()::what);

@@ -175,7 +175,7 @@ class SymmetryRefusalTest {
     }
 
     @Test
-    void symmetricProtocolIsReduced() {
+    void symmetryReductionLowersTheStateCountOfASymmetricProtocol() {
         var all = check(Plan.Symmetry.OFF, 1);
         var few = check(Plan.Symmetry.ON, 1);
         assertEquals(new Verdict.Holds(), few.verdict());
@@ -218,7 +218,7 @@ class SymmetryRefusalTest {
     }
 
     @Test
-    void autoModeReducesOnlyAboveStateThreshold() {
+    void autoModeAppliesSymmetryReductionOnlyAboveAStateCountThreshold() {
         var few = check(Plan.Symmetry.AUTO, 1 << 20);
         assertFalse(few.symmetry().reduced());
         assertEquals(check(Plan.Symmetry.OFF, 1).census().distinct(), few.census().distinct());

@@ -133,7 +133,7 @@ class KnownMistakesTest {
     }
 
     @Test
-    void counterexampleIsShortCycleRatherThanWholeComponent() {
+    void livenessCounterexampleIsAShortCycleRatherThanTheWholeScc() {
         var lasso = lasso(Model.of(Grid.class).within(new Grid.GridBounds(4)));
         assertEquals(0, lasso.loop());
         assertEquals(3, lasso.trace().length());
@@ -298,7 +298,7 @@ class KnownMistakesTest {
     }
 
     @Test
-    void violationOnOneOfTwoMergingPathsIsFound() {
+    void livenessViolationIsFoundWhenOnlyOneOfTwoMergingPathsCausesIt() {
         var lasso = lasso(Model.of(Join.class).within(new Join.JoinBounds()));
         var nodes =
                 lasso.trace().states().stream()

@@ -63,7 +63,7 @@ class RandomGraphLivenessTest {
 
     @Tag("integration")
     @Test
-    void constraintKeepsVerdictOrMakesItUndecided() {
+    void addingAConstraintLeavesTheLivenessVerdictUnchangedOrUndecided() {
         var seen = new TreeSet<String>();
         Sweeps.forEach(
                 Sweeps.anchoredRange(0, 150),

@@ -89,7 +89,7 @@ class TimedLinksTest {
     private record Stay(GlobalState state, int entryTick) {}
 
     @Test
-    void maximumDurationOfLivenessProofStageMatchesBruteForce() {
+    void maximumClockTicksInEachStepOfALivenessProofMatchBruteForce() {
         var seen = new TreeSet<FlawKind>();
         Sweeps.forEach(
                 Sweeps.anchoredRange(0, 60),

@@ -163,7 +163,7 @@ class UnreachedGoalExplainerTest {
     }
 
     @Test
-    void unsatisfiableGuardIsReportedInStateClosestToGoal() {
+    void unreachedGoalReportShowsTheBlockingGuardInTheStateClosestToTheGoal() {
         var obstacle = obstacle(Fault.CLERK_WANTS_MORE);
         assertEquals(Set.of("Grant: too few names"), blockedActions(obstacle));
         assertEquals("Count", steps(obstacle).getLast());
@@ -186,7 +186,7 @@ class UnreachedGoalExplainerTest {
     }
 
     @Test
-    void unsatisfiableGoalIsExplainedByLastActionThatAffectsIt() {
+    void reportForImpossibleGoalEndsWithTheLastActionThatAffectsTheGoal() {
         var obstacle = obstacle(Fault.GOAL_IS_ABSURD);
         assertEquals("Grant", steps(obstacle).getLast());
         assertEquals(Set.of("Grant: has granted it"), blockedActions(obstacle));

@@ -149,7 +149,7 @@ class ReductionTest {
     }
 
     @Test
-    void secondTimeDependentOperationInOneStepIsRejected() {
+    void stepThatReadsTheClockAndAlsoPollsAnEmptyNetworkIsRejected() {
         assertRejected(
                 Rule.RECEIVES_THEN_CLOCK_THEN_SENDS,
                 new ClockRead("b", 1),

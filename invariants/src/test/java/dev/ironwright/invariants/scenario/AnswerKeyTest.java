@@ -92,7 +92,7 @@ class AnswerKeyTest {
                     counts   | {RED: 2};{red: 2} | {RED: 1};none;{} | {2: RED};RED
                     remark   | two words | two;other words | ''
                     """)
-    void answerIsJudgedByItsMeaningAndOtherTypesGetNoVerdict(
+    void quizAnswerIsJudgedCorrectIncorrectOrNotUnderstoodByItsValue(
             String fieldName,
             String correctAnswers,
             String incorrectAnswers,
@@ -117,7 +117,7 @@ class AnswerKeyTest {
     }
 
     @Test
-    void formOfAnswerDependsOnlyOnTheType() {
+    void answerFormatHintDependsOnTheFieldTypeButNotItsValue() {
         assertEquals(keyFor("chosen").formHint(), keyFor("rejected").formHint());
         assertEquals(
                 "Write the ballot and value, such as (ballot=7, value=DARK_BLUE), or none.",
@@ -143,7 +143,7 @@ class AnswerKeyTest {
         "porter0.taken[0].weight, weight 2, a number",
         "porter0.known, Sender0, 'a set, such as {porter0}, or none'"
     })
-    void pathDeterminesTheTypeOfTheAnswer(String path, String answer, String form) {
+    void fieldPathInAQuestionDeterminesTheExpectedAnswerType(String path, String answer, String form) {
         var answerKey =
                 quiz(DELIVERY + "ask: " + path).questions().getFirst().answerKey().orElseThrow();
         assertEquals(AnswerKey.Verdict.CORRECT, answerKey.judge(answer));
@@ -151,7 +151,7 @@ class AnswerKeyTest {
     }
 
     @Test
-    void askedStateStaysHiddenUntilItsAnswerIsStoredInScenarioSyntax() {
+    void stateThatAQuestionAsksAboutIsHiddenUntilTheCorrectAnswerIsRecorded() {
         var replay = quiz(DELIVERY + "ask: porter0.known");
         var question = replay.firstUnsolvedQuestion().orElseThrow();
         assertEquals("porter0 receives Parcel from sender0", question.lastStepText());
@@ -163,7 +163,7 @@ class AnswerKeyTest {
     }
 
     @Test
-    void storedAnswerMustStillSpellOutTheValue() {
+    void answerInScenarioFileIsWrongIfItGivesAnElementInsteadOfTheSet() {
         assertEquals(
                 AnswerGrade.WRONG,
                 quiz(DELIVERY + "ask: porter0.known == sender0")

@@ -69,14 +69,14 @@ class BoundLifterTest {
     }
 
     @Test
-    void liftingBoundsRaisesAnnotatedLimitsAndDropsOtherConstraints() {
+    void liftBoundsRaisesAnnotatedLimitsAndRemovesConstraintsThatAreNotAssumed() {
         var lifted = BoundLifter.liftBounds(counter(Map.of()));
         assertEquals(new Counter.Bounds(3, false, new Counter.Parameters(4)), lifted.bounds());
         assertEquals(List.of("Few"), constraints(lifted));
     }
 
     @Test
-    void liftingBoundsLeavesHigherLimitsAndExplicitSettingsUnchanged() {
+    void liftBoundsChangesNothingIfLimitsAreAlreadyHigherOrSetExplicitly() {
         var checked = counter(Map.of("steps", "7", "stride", "2", "assumes", "true"));
         assertSame(checked, BoundLifter.liftBounds(checked));
     }

@@ -194,7 +194,7 @@ class OddTextTest {
     }
 
     @Test
-    void stringNoneDoesNotMatchEmptyOptional() {
+    void patternForTheStringNoneDoesNotMatchAnEmptyOptional() {
         assertFalse(ValuePattern.exactPatternOf("none").matches(Optional.empty()));
         assertTrue(ValuePattern.exactPatternOf(Optional.empty()).matches(Optional.empty()));
         assertTrue(ValuePattern.exactPatternOf("none").matches(Optional.of("none")));

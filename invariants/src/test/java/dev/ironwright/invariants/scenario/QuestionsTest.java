@@ -52,7 +52,7 @@ class QuestionsTest {
                     porter0.taken[1]                                    | NO_SUCH_PLACE
                     sender0.size == 1                                   | NO_SUCH_PLACE
                     """)
-    void answerIsGradedCorrectOnlyIfItSpellsOutTheWholeValue(String question, AnswerGrade answer) {
+    void quizAnswerIsCorrectOnlyIfItGivesTheCompleteValue(String question, AnswerGrade answer) {
         assertEquals(List.of(answer), answers(replayDeliveryThen("ask: " + question)));
     }
 

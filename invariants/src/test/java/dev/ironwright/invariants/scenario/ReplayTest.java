@@ -17,7 +17,7 @@ import java.util.Map;
 class ReplayTest {
 
     @Test
-    void replayExecutesStepsAndRecordsNotesAndChecks() {
+    void replayRunsTheStepsAndRecordsThePositionOfEachNoteAndAssertion() {
         var replayed =
                 Parcels.replay(
                         "sender0: Hand(weight=2)",

@@ -81,7 +81,7 @@ class ScenarioWriterTest {
     }
 
     @Test
-    void writtenScenarioListsDefaultBoundsOnlyForModelVariants() {
+    void writtenScenarioOmitsDefaultSettingsUnlessTheModelIsAVariant() {
         var instance = Parcels.within("senders=1", "weights=3,4");
         var trace =
                 new Trace(new SuccessorGenerator(instance).initialStates().getFirst(), List.of());

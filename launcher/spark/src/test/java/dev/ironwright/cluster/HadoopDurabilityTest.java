@@ -88,7 +88,7 @@ class HadoopDurabilityTest {
     }
 
     @Test
-    void targetIsDeletedOnlyIfItsContentChanges() throws IOException {
+    void moveDeletesTheExistingTargetFileOnlyIfTheContentDiffers() throws IOException {
         var target = Files.writeString(remoteFolder.resolve("level"), "first");
         for (var content : List.of("first", "other")) {
             var source = Files.writeString(remoteFolder.resolve("attempt"), content);

@@ -65,7 +65,7 @@ class RemoteCheckpointTest {
     }
 
     @Test
-    void localCheckpointResumesFromUrlAndDamagedLevelIsRejected() throws Exception {
+    void localCheckpointResumesThroughAUrlUnlessOneOfItsFilesIsDamaged() throws Exception {
         var url = MockFileSystem.url(folder);
         var _ = check(78, "file:" + folder, "--max-depth", "3");
         var _ = run(78, "resume", url, "--max-depth", "4");

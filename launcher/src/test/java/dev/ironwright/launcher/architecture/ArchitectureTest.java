@@ -83,7 +83,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LAUNCHER")
-    void moduleDependsOnlyOnLowerModules(Part part) {
+    void eachModuleDependsOnlyOnItsPermittedModules(Part part) {
         noClasses()
                 .that()
                 .resideInAPackage(part.packages())

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Checks the public API against `released-api.txt`, the baseline that [ApiSignatures] printed
-/// for the latest release. This class is public so that its nested examples count as API.
+/// for the latest release, and `InductionReport.broken`, which released programs call. This class
+/// is public so that its nested examples count as API.
 public class PublicApiTest {
     @Test
     void currentApiIsCompatibleWithTheReleasedApi() throws IOException {
@@ -35,7 +36,7 @@ public class PublicApiTest {
     }
 
     @Test
-    void theBaselineCoversEveryPublicModule() throws IOException {
+    void releasedApiBaselineContainsTypesOfEveryPublicModule() throws IOException {
         var types = released().keySet();
         for (var name :
                 List.of(

@@ -50,7 +50,7 @@ class DocsTest {
 
     @Tag("integration")
     @Test
-    void referenceListsEveryVariableOfATraceWithFaults(@TempDir Path folder) throws IOException {
+    void referencePageDocumentsEveryVariableOfATraceFileWithFaults(@TempDir Path folder) throws IOException {
         var traceFile = folder.resolve("trace.itf.json");
         var discardedOutput = new PrintStream(OutputStream.nullOutputStream());
         var arguments =
@@ -67,7 +67,7 @@ class DocsTest {
     }
 
     @Test
-    void documentedSarifUploadAlsoRunsAfterAViolation() throws IOException {
+    void documentedCiWorkflowUploadsSarifEvenIfTheCheckFails() throws IOException {
         var page = Files.readString(ROOT.resolve("docs/build.md"));
         assertTrue(Pattern.compile("upload-sarif@\\w+\\s+if: always").matcher(page).find());
     }

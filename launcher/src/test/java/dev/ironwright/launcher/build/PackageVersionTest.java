@@ -20,7 +20,7 @@ class PackageVersionTest {
     }
 
     @Test
-    void theReleaseHasBothArchivesOfEveryPlatform() throws IOException {
+    void releaseHasArchivesWithAndWithoutAJavaRuntimeForEveryPlatform() throws IOException {
         var release = Files.readString(Path.of("src/package/jreleaser.yml"));
         for (var platform :
                 List.of(

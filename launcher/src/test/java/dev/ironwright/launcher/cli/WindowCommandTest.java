@@ -19,7 +19,7 @@ import java.util.Set;
 class WindowCommandTest {
 
     @Test
-    void waylandWithoutX11IsExplained() {
+    void startingOnWaylandWithoutX11SuggestsInstallingXwayland() {
         var err = new ByteArrayOutputStream();
         var stream = new PrintStream(err, true, StandardCharsets.UTF_8);
         var environment =
@@ -44,7 +44,7 @@ class WindowCommandTest {
     }
 
     @Test
-    void windowBugIsNotReportedAsAMissingLibrary() {
+    void unrelatedExceptionIsNotClassifiedAsAJavaFxStartupFailure() {
         assertTrue(WindowCommand.isJavaFxStartupFailure(new UnsatisfiedLinkError("libgtk-3.so.0")));
         assertFalse(WindowCommand.isJavaFxStartupFailure(new UnsupportedOperationException()));
     }

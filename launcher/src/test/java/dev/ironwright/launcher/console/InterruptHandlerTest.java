@@ -17,7 +17,7 @@ class InterruptHandlerTest {
     }
 
     @Test
-    void interruptBeforeWorkExitsWithAMessage() {
+    void interruptBeforeWorkStartsReportsThatThereIsNoResultAndExits() {
         process.setReporter(this::reportNoResult);
         process.handleInterrupt();
         assertEquals(List.of("no result", "ended"), events);

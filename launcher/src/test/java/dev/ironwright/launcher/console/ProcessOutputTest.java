@@ -38,7 +38,7 @@ class ProcessOutputTest {
     }
 
     @Test
-    void outputReservedByOneThreadDiscardsWritesOfOtherThreads() throws Exception {
+    void writesOfOtherThreadsAreDiscardedOnceAThreadReservesTheOutput() throws Exception {
         var bytes = new ByteArrayOutputStream();
         var out = new ProcessOutput(bytes);
         assertTrue(out.reserveIfUnwritten());

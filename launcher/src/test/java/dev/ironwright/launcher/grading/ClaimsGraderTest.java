@@ -128,7 +128,7 @@ class ClaimsGraderTest {
     }
 
     @Test
-    void eachDetectedBugEarnsItsShareOfPoints() throws IOException {
+    void submittedClaimsEarnPointsInProportionToTheBugsTheyDetect() throws IOException {
         var outcome = outcome(ONE_HOLDER);
         assertEquals(5, outcome.earnedPoints(10), outcome::toString);
         assertEquals("The claims detect 1 of 2 bugs.", outcome.message());

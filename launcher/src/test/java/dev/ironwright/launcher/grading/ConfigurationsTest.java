@@ -34,7 +34,7 @@ class ConfigurationsTest {
     }
 
     @Test
-    void labLevelPassesIfAllItsConfigurationsPass() throws IOException {
+    void gradingLevelPassesIfTheModelHoldsForEveryConfiguredSetOfBounds() throws IOException {
         var outcome = check("[{hosts: 2, lastTurn: 2}, {hosts: 3, lastTurn: 2}]");
         assertTrue(outcome.hasPassed());
         assertEquals("Holds in all 2 configurations.", outcome.message());
@@ -49,7 +49,7 @@ class ConfigurationsTest {
     }
 
     @Test
-    void invalidBoundsAreReportedEvenAfterAFailingConfiguration() {
+    void misspeltBoundNameIsReportedEvenIfAnEarlierConfigurationFails() {
         var thrown = assertThrows(LabException.class, () -> check("[{hosts: 3}, {hots: 3}]"));
         assertTrue(String.valueOf(thrown.getMessage()).contains("hots"), thrown::toString);
     }

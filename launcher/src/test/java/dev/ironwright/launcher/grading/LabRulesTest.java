@@ -76,14 +76,14 @@ class LabRulesTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("unsafeSolutions")
-    void everyUnsafeSolutionFailsARuleCheck(Mistake edit) throws IOException {
+    void everyUnsafeLabSolutionViolatesASingleStepGradingRule(Mistake edit) throws IOException {
         unsafeSolutionFailsARuleCheckWithAConcreteInput(edit);
     }
 
     @Tag("integration")
     @ParameterizedTest
     @MethodSource("firstCorrectSolutions")
-    void unusualCorrectSolutionPassesTheRuleChecks(Mistake edit) throws IOException {
+    void unusualButCorrectLabSolutionSatisfiesTheSingleStepGradingRules(Mistake edit) throws IOException {
         var answers = Answers.to(edit.lab(), LabsTest.MAX_STATES);
         assertEquals(Optional.empty(), findRuleFailure(answers, edit.applyTo(answers.solution())));
     }
@@ -100,7 +100,7 @@ class LabRulesTest {
     @Tag("long")
     @ParameterizedTest
     @FieldSource("PROTOCOL_LABS")
-    void secondSolutionPassesTheRuleChecks(String labName) throws IOException {
+    void alternativeLabSolutionSatisfiesTheSingleStepGradingRules(String labName) throws IOException {
         var answers = Answers.to(labName, LabsTest.MAX_STATES);
         var solution = Files.readString(LabsTest.DATA.resolve(labName).resolve(answers.file()));
         assertEquals(Optional.empty(), findRuleFailure(answers, solution));

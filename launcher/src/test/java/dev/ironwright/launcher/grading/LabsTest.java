@@ -92,7 +92,7 @@ class LabsTest {
     @Tag("long")
     @ParameterizedTest
     @FieldSource("LABS")
-    void aDifferentSolutionPassesEveryLevel(String name) throws IOException {
+    void alternativeCorrectSolutionPassesEveryGradingLevel(String name) throws IOException {
         var lab = Answers.to(name, MAX_STATES);
         var alternativeSolution = Files.readString(DATA.resolve(name).resolve(lab.file()));
         assertNotEquals(lab.solution(), alternativeSolution);
@@ -117,7 +117,7 @@ class LabsTest {
 
     @Tag("integration")
     @Test
-    void unreachedGoalOfAnUneditedHandoutIsExplainedByTheInitialState() throws IOException {
+    void feedbackOnUneditedStarterCodeExplainsThatNoStepLeavesTheInitialState() throws IOException {
         var answers = Answers.to("paxos", 1_000);
         var message =
                 GradedModel.compile(answers.lab(), Map.of())
@@ -148,7 +148,7 @@ class LabsTest {
 
     @ParameterizedTest
     @FieldSource("LABS")
-    void lessonListsNoMoreTypicalErrorsThanTheTestsCover(String name) throws IOException {
+    void labHasAtLeastAsManyBuggySolutionTestsAsItsLessonListsTypicalMistakes(String name) throws IOException {
         var lesson = Files.readString(Path.of("../course", name, "lesson.md"));
         var table = lesson.substring(lesson.indexOf("## Typical mistakes"));
         long listed = table.lines().filter(line -> line.startsWith("| ")).count() - 1;

@@ -16,7 +16,7 @@ import java.util.Map;
 class LockLabTest {
 
     @Test
-    void uneditedHandoutGetsNoPointsAndOneHint() throws IOException {
+    void uneditedStarterCodeFailsEveryLevelAndGetsExactlyOneHint() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var handout = lab.lab().sourcesWithSubmission(Map.of()).stream();
         var gaps = handout.filter(file -> file.name().equals(lab.file())).findFirst().orElseThrow();
@@ -26,7 +26,7 @@ class LockLabTest {
     }
 
     @Test
-    void unboundedLockStopsAtEachLevelsDepthLimit() throws IOException {
+    void gradingASolutionWithUnboundedTurnsStopsAtTheDepthLimit() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var outcomes = lab.outcomes(lab.with("self.turn() == bounds.lastTurn()", "false"));
         assertTrue(outcomes.stream().allMatch(each -> each.verdict().equals("holds-within")));
@@ -57,7 +57,7 @@ class LockLabTest {
                     record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would hide a deadlock; remove it from the submission
                     interface Invariant { boolean holds(); } | a name used by the course's OneHolder is shadowed by a declaration in HandOver.java; rename that declaration
                     """)
-    void submissionThatWeakensTheCheckIsRejected(String record, String reason) throws IOException {
+    void submissionThatAddsDeclarationsToWeakenGradingIsRejected(String record, String reason) throws IOException {
         var lab = Answers.to("lock", 20_000);
         var answer = lab.with("if (turn <= self.turn())", "if (false)");
         var end = answer.lastIndexOf('}');

@@ -93,7 +93,7 @@ class PublicLabTest {
     }
 
     @Test
-    void studentCopyKeepsOnlyPublicBugsWithTheirPointsAndHints() throws IOException {
+    void studentCopyOmitsHiddenSeededBugsWithTheirPointsAndHints() throws IOException {
         var handout =
                 pack(
                         """
@@ -116,7 +116,7 @@ class PublicLabTest {
     }
 
     @Test
-    void studentCopyKeepsTraceExercisesOnlyIfTheirModelIsAvailable() throws IOException {
+    void studentCopyOmitsTraceExercisesWhoseModelIsHidden() throws IOException {
         var level =
                 "{\"name\": \"L\", \"points\": 1, \"execution\": \"a.scenario\", \"model\":"
                         + " \"%s\"}";
@@ -159,7 +159,7 @@ class PublicLabTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void rejectsALinkToAHiddenFile() throws IOException {
+    void packingALabFailsIfTheHandoutHasASymbolicLinkToAHiddenFile() throws IOException {
         var lab =
                 Zips.write(folder.resolve("lab"), Map.of("hidden/a.txt", "", "handout/b.txt", ""));
         Files.createSymbolicLink(lab.resolve("handout/a.txt"), lab.resolve("hidden/a.txt"));

@@ -123,13 +123,13 @@ class RuleGraderTest {
     }
 
     @Test
-    void correctSubmissionPassesWalksAndRuleChecks() throws IOException {
+    void correctSubmissionPassesRandomWalksAndSingleStepChecks() throws IOException {
         var outcome = grade(HIDDEN_RULE + ", " + WALKS, CORRECT_STEP);
         assertTrue(outcome.hasPassed(), outcome::toString);
     }
 
     @Test
-    void bugBeyondTheSearchBoundsIsReportedWithItsInput() throws IOException {
+    void singleStepCheckFindsABugBeyondTheSearchBoundsAndShowsItsInput() throws IOException {
         var outcome = grade(HIDDEN_RULE + ", hints: {AddsOne: Look}", STEP_THAT_JUMPS_AT_SEVEN);
         assertEquals(
                 List.of(
@@ -144,7 +144,7 @@ class RuleGraderTest {
     }
 
     @Test
-    void everyBranchOfAChoiceIsTried() throws IOException {
+    void singleStepCheckFindsABugInOneBranchOfANondeterministicChoice() throws IOException {
         var choice = "oneOf(%s, %s)".formatted(CORRECT_STEP, STEP_THAT_JUMPS_AT_SEVEN);
         assertEquals("violated", grade(HIDDEN_RULE, choice).verdict());
     }
@@ -158,7 +158,7 @@ class RuleGraderTest {
     }
 
     @Test
-    void ruleCheckFailsIfNoActionIsEverEnabled() throws IOException {
+    void singleStepCheckFailsIfNoSubmittedActionIsEverEnabled() throws IOException {
         assertEquals("unreached", grade(HIDDEN_RULE, "skip(\"open\")").verdict());
     }
 
@@ -171,7 +171,7 @@ class RuleGraderTest {
     }
 
     @Test
-    void failedWalkShowsItsCounterexampleUnlessTheLevelIsHidden() throws IOException {
+    void failedRandomWalkShowsItsCounterexampleUnlessTheGradingLevelIsHidden() throws IOException {
         var publicOutcome = grade(WALKS, STEP_THAT_JUMPS_AT_SEVEN);
         assertEquals("With limit=8: Violated: WithinLimit.", publicOutcome.message());
         assertTrue(
@@ -188,7 +188,7 @@ class RuleGraderTest {
     }
 
     @Test
-    void publicLevelMayNotUseAHiddenRuleCheck() {
+    void labIsInvalidIfAPublicGradingLevelUsesAHiddenRule() {
         var error = assertThrows(LabException.class, () -> writeLab("rules: [AddsOne]"));
         assertTrue(
                 error.toString().contains("uses the hidden rule check AddsOne"), error::toString);

@@ -66,7 +66,7 @@ class SubmissionTest {
                 "anna_Rules.java",
                 "Solution.java"
             })
-    void acceptsARenamedFileAndReportsIt(String name) throws IOException {
+    void renamedSolutionFileIsGradedWithANoteAboutItsName(String name) throws IOException {
         var submission = read(Map.of(name, CODE, "RulesTest.java", "class RulesTest {}"));
         assertEquals(Map.of(FILE, CODE), submission.textsByFileName());
         assertEquals(
@@ -76,7 +76,7 @@ class SubmissionTest {
     }
 
     @Test
-    void doesNotMistakeALabFileForTheSolution() throws IOException {
+    void fileProvidedByTheLabIsNotGradedAsTheSolution() throws IOException {
         var submission = read(Map.of("PaxosLab.java", "class PaxosLab {}"));
         assertEquals(Map.of(FILE, "Rules.java is missing"), submission.problemsByFileName());
         assertEquals("Ignored: anna/PaxosLab.java", notes(submission));
@@ -104,7 +104,7 @@ class SubmissionTest {
     }
 
     @Test
-    void usesThePackageOfTheStarterFile() {
+    void submittedSourceIsMovedIntoThePackageOfTheStarterFile() {
         for (var text : List.of(CODE, "package mine;" + CODE, "package lab;" + CODE)) {
             var repackaged =
                     new SubmittedText(text, List.of()).inPackageOf("package lab;\n" + OTHER);
@@ -125,7 +125,7 @@ class SubmissionTest {
     }
 
     @Test
-    void skipsAnUnchangedStarterFile() throws IOException {
+    void editedCopyIsGradedInsteadOfTheUnchangedStarterFile() throws IOException {
         var starter = Files.readString(LAB.resolve("handout").resolve(FILE)).replace("\n", "\r\n");
         assertEquals(
                 Map.of(FILE, CODE),
@@ -177,7 +177,7 @@ class SubmissionTest {
     }
 
     @Test
-    void limitsTheSizeOfAFile() throws IOException {
+    void fileLargerThanOneMebibyteIsRejected() throws IOException {
         var submission = read(Map.of("a.zip", zip(Map.of(FILE, CODE + " ".repeat(1 << 20)))));
         assertEquals(
                 Map.of(FILE, "Rules.java exceeds the size limit of 1 MiB"),
@@ -185,7 +185,7 @@ class SubmissionTest {
     }
 
     @Test
-    void limitsTheSizeOfArchives() throws IOException {
+    void archiveLargerThan256MebibytesIsRejected() throws IOException {
         var archive = Files.createDirectory(folder.resolve("anna")).resolve("a.zip");
         try (var file = new RandomAccessFile(archive.toFile(), "rw")) {
             file.setLength(257L << 20);
@@ -203,7 +203,7 @@ class SubmissionTest {
     }
 
     @Test
-    void limitsTheNestingOfArchives() throws IOException {
+    void moreThanSixteenNestedArchivesAreRejected() throws IOException {
         var archive = zip(Map.of(FILE, CODE));
         for (int i = 0; i < 16; i++) {
             archive = zip(Map.of("a.zip", archive));

@@ -104,7 +104,7 @@ class ExpectedJsonTest {
     /// Compares only one entry, so that a new sample does not change the file.
     @ParameterizedTest(name = "{0}")
     @CsvSource({"list, models, lock", "scenario, scenarios, two-holders"})
-    void jsonOfAListedModelMatchesGoldenFile(String command, String key, String name)
+    void jsonListingOfABuiltInModelOrScenarioMatchesGoldenFile(String command, String key, String name)
             throws IOException {
         var fullOutput = JsonParser.parseString(run(command + " --format json")).getAsJsonObject();
         fullOutput
@@ -115,7 +115,7 @@ class ExpectedJsonTest {
     }
 
     @Test
-    void jsonOfLivenessProofStagesMatchesGoldenFile() throws IOException {
+    void jsonOfLivenessCommandWithAtOptionMatchesGoldenFile() throws IOException {
         run("liveness lock:goes-nowhere --workers 1 --trace TMP/lasso.itf.json");
         assertMatchesFile(
                 "liveness-at",

@@ -84,7 +84,7 @@ class CoverageTextTest {
 
     @ParameterizedTest
     @EnumSource
-    void coverageWarningsAppearAfterALimitButNotAfterCancellation(Verdict.Limit limit) {
+    void coverageWarningsAppearWhenSearchHitsALimitButNotWhenItIsCancelled(Verdict.Limit limit) {
         var lines = limit == Verdict.Limit.CANCELLED ? 0 : 2;
         var verdict = new Verdict.HoldsWithin(limit, 3, List.of());
         assertEquals(lines, warnings(Reports.of(verdict, COVERAGE, Reports.LOCK)).size());

@@ -73,12 +73,12 @@ class VerdictSentenceTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void sentenceDoesNotOverstateTheVerdict(Row row) {
+    void eachVerdictIsWordedAsItsExpectedSentence(Row row) {
         assertEquals(row.sentence(), sentence(row.verdict(), AnsiStyle.NONE));
     }
 
     @Test
-    void onlyACompletePassingSearchIsGreen() {
+    void holdsVerdictIsPrintedInGreenAndIncompleteVerdictInYellow() {
         assertEquals("\033[1;32mHolds: ", start(new Verdict.Holds()));
         assertEquals(
                 "\033[1;33mNo violation ",

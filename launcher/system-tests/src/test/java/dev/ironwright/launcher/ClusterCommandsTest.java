@@ -133,7 +133,7 @@ class ClusterCommandsTest {
 
     @Tag("integration")
     @Test
-    void dataDirectoryFromAnEarlierRestoreStopsOnlyTheServerUsingIt() throws Exception {
+    void serverWithDataFromAnEarlierRestoreStopsWhileTheOthersKeepServing() throws Exception {
         var service = Service.RAFT_SERVICE;
         var backup = folder.resolve("backup").toString();
         try (var cluster = start(code(service), 3, service.parameters(300))) {

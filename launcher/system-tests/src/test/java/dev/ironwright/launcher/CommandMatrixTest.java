@@ -96,7 +96,7 @@ class CommandMatrixTest {
     @TempDir Path folder;
 
     @Test
-    void everyCommandHasARowOrTakesNoModel() {
+    void everyCommandThatTakesAModelIsCoveredByTheTestMatrix() {
         var testedCommands = ROWS.stream().map(Row::command).collect(Collectors.toSet());
         assertEquals(
                 COMMANDS_WITHOUT_MODEL,
@@ -111,7 +111,7 @@ class CommandMatrixTest {
     }
 
     @Test
-    void onlyDocumentedRejectionsOfTheSameCommandAreAccepted() throws IOException {
+    void rejectionCountsAsExpectedOnlyIfItIsDocumentedForThatCommand() throws IOException {
         var rejections = documentedRejections();
         rejections.forEach(
                 it -> assertTrue(CommandDispatcher.commandNames().containsAll(it.commands())));
@@ -134,14 +134,14 @@ class CommandMatrixTest {
     @Tag("integration")
     @ParameterizedTest
     @MethodSource("slice")
-    void everyCommandHandlesAHandout(Entry model) throws IOException {
+    void everyCommandRunsOnLabStarterCodeOrRejectsItAsDocumented(Entry model) throws IOException {
         assertEveryCommandHandles(model);
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("selectedModels")
-    void everyCommandHandlesEveryModel(Entry model) throws IOException {
+    void everyCommandRunsOnEveryModelOrRejectsItAsDocumented(Entry model) throws IOException {
         assertEveryCommandHandles(model);
     }
 

@@ -153,7 +153,7 @@ class ConformTest {
 
     @Tag("integration")
     @Test
-    void receivingAnUnsentPacketIsADivergence() throws IOException {
+    void logThatReceivesAPacketThatWasNeverSentFailsConformance() throws IOException {
         simulate("two-phase-commit");
         Files.writeString(
                 logs().resolve("transactionManager0.steps.jsonl"),
@@ -167,7 +167,7 @@ class ConformTest {
     /// A server may be stopped before it has written anything.
     @Tag("integration")
     @Test
-    void hostWithAnEmptyLogIsStillCounted() throws IOException {
+    void emptyLogOfOneHostIsAcceptedIfAnotherHostLoggedAStep() throws IOException {
         simulate("lock");
         var firstStep = Files.readAllLines(logs().resolve("host1.steps.jsonl")).subList(0, 2);
         for (var host : List.of("host1", "host2")) {

@@ -57,7 +57,7 @@ class GenerateTest {
 
     @Tag("integration")
     @Test
-    void incompleteSearchComparesOnlyTheReachedTransitions() {
+    void generateSucceedsAfterAnIncompleteSearchAndNamesTheLimit() {
         var out = folder.resolve("part");
         var run = Run.of("generate", "paxos", "--out", out.toString(), "--max-states", "200");
         assertEquals(0, run.exit(), run.out() + run.err());
@@ -100,7 +100,7 @@ class GenerateTest {
 
     @Tag("integration")
     @Test
-    void generatedProjectUsesTheGivenParametersAndListsTheRest() throws IOException {
+    void generateUsesTheGivenParametersAndReportsWhatWasNotChecked() throws IOException {
         var model = Files.writeString(folder.resolve("Hand.java"), SWITCHED).toString();
         var out = folder.resolve("out");
         var defaultRun = Run.of("generate", model, "--out", out.toString());
@@ -120,7 +120,7 @@ class GenerateTest {
 
     @Test
     @Tag("long")
-    void rejectsAReplicaThatOmitsItsVotes() throws IOException {
+    void generatedReplicaEditedToOmitItsVotesIsReportedAsDifferentFromTheModel() throws IOException {
         assertEquals(0, Run.of("generate", "iron-rsl", "--out", folder.toString()).exit());
         var replica = folder.resolve("src/main/java/ironrsl/Replica.java");
         Files.writeString(

@@ -98,7 +98,7 @@ class RandomSourcesTest {
     private final Multiset<String> totals = TreeMultiset.create();
 
     @Test
-    void consecutiveSeedsProduceEveryIdiom() {
+    void randomModelsFromConsecutiveSeedsCoverEveryJavaIdiom() {
         var rows = IDIOM_TEXTS.lines().map(line -> line.split(" \\| ", 2)).toList();
         assertEquals(List.of(Idiom.values()), Lists.transform(rows, row -> Idiom.valueOf(row[0])));
         var samples = samples(Seeds.of(0), rows.size());
@@ -115,7 +115,7 @@ class RandomSourcesTest {
     /// A checker that merges equal backlogs must disagree with the reference text.
     @Tag("integration")
     @Test
-    void comparingStatesWithEqualsLosesStatesInEveryOrderIdiom() throws Exception {
+    void mergingStatesByEqualsGivesWrongCountsForModelsThatUseIterationOrder() throws Exception {
         var samples = new ArrayList<Sample>();
         for (var idiom : Arrays.stream(Idiom.values()).filter(Idiom::observesOrder).toList()) {
             samples.add(

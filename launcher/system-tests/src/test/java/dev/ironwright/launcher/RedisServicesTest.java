@@ -69,7 +69,7 @@ class RedisServicesTest {
 
     @Tag("integration")
     @Test
-    void ironRslStoresBytes() throws Exception {
+    void ironRslStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         generate("iron-rsl");
         var error = assertThrows(BadConfigurationException.class, () -> configure(""));
         assertTrue(error.getMessage().endsWith("use set.application = key_value"));
@@ -78,13 +78,13 @@ class RedisServicesTest {
 
     @Tag("integration")
     @Test
-    void raftServiceStoresBytes() throws Exception {
+    void raftServiceStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         generate("raft-service");
         exercise("set.electionTimeout = 400", "put 9 ", "get 9");
     }
 
     @Test
-    void ironKvStoresAndMovesBytes() throws Exception {
+    void ironKvKeepsBinaryValuesWhenAKeyRangeMovesToAnotherHost() throws Exception {
         generate("iron-kv");
         exercise("", "9=", "9");
         assertEquals("host1 has [9, 9000)", ask("move 9 9000 host1"));
@@ -95,7 +95,7 @@ class RedisServicesTest {
 
     @Tag("integration")
     @Test
-    void ironKvTracesFromBeforeBinaryValuesStillReplay() throws Exception {
+    void ironKvTraceFileFromAnEarlierReleaseStillReplays() throws Exception {
         var trace = Path.of(getClass().getResource("released-iron-kv.itf.json").toURI());
         var run = Run.of("trace", trace.toString());
         assertTrue(run.out().contains("Accepted"), run::err);

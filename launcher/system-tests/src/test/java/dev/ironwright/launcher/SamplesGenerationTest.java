@@ -276,7 +276,7 @@ class SamplesGenerationTest {
 
     @Tag("integration")
     @Test
-    void everySampleIsListedAsGeneratedOrRejected() {
+    void codeGenerationSucceedsForExactlyTheSamplesThatThisTestCovers() {
         for (var entry : Library.builtIn().entries()) {
             var isMadeOfHosts = all().anyMatch(entry.name()::equals);
             assertEquals(isMadeOfHosts, isGenerated(entry.name()), entry::name);

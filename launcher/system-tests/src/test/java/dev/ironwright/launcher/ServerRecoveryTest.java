@@ -123,7 +123,7 @@ class ServerRecoveryTest {
 
     @Tag("integration")
     @Test
-    void codeChangeRequiresACleanShutdownButCommentChangeDoesNot() throws IOException {
+    void restartAfterACrashRejectsChangedCodeButAcceptsChangedComments() throws IOException {
         try (var cluster = startTillCluster(withoutFee, 3)) {
             cluster.kill();
             assertRejected("the code has changed", () -> cluster.start(withFee, CUSTOM));
@@ -178,7 +178,7 @@ class ServerRecoveryTest {
 
     @Tag("integration")
     @Test
-    void journalsOfEarlierReleasesReplayWithHashIterationOrder() throws IOException {
+    void journalOfAnEarlierReleaseIsReplayedWithItsOriginalHashMapOrder() throws IOException {
         var source =
                 TILL.replace(
                         "- 0", "+ new HashMap<>(Map.of(16, 0, 1, 5)).values().iterator().next()");
@@ -197,7 +197,7 @@ class ServerRecoveryTest {
     }
 
     @Test
-    void applicationCollectionsIterateInValueOrder() throws IOException {
+    void collectionsInApplicationCodeIterateInSortedOrder() throws IOException {
         try (var cluster = startTillCluster(withoutFee, 1)) {
             assertEquals("[a, b, c, d, e] [1, 16]", cluster.ask("order"));
         }
@@ -218,7 +218,7 @@ class ServerRecoveryTest {
 
     @Tag("integration")
     @Test
-    void deeplyNestedStateIsRestoredAndAllowsOnlyAppendedFields() throws IOException {
+    void deeplyNestedStateIsRestoredAfterAddingAFieldButNotAfterChangingOne() throws IOException {
         var code = model(LEDGER);
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of());
@@ -238,7 +238,7 @@ class ServerRecoveryTest {
 
     @Tag("integration")
     @Test
-    void addedParameterReplaysWithItsEarlierValue() throws IOException {
+    void journalReplayUsesTheDeclaredOldValueOfANewlyAddedParameter() throws IOException {
         var code = model(LEDGER.replace("20000", "3"));
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of());
@@ -257,7 +257,7 @@ class ServerRecoveryTest {
 
     @Tag("integration")
     @Test
-    void errorInAStepLeavesNoSnapshot() throws IOException {
+    void serverWritesNoSnapshotAfterAStepThrowsAnError() throws IOException {
         var code =
                 model(
                         LEDGER.replace(
@@ -276,7 +276,7 @@ class ServerRecoveryTest {
     }
 
     @Test
-    void singleRaftServerAnswersReadsAfterATimeoutChange() throws IOException {
+    void singleRaftServerAnswersReadsAfterRestartWithANewElectionTimeout() throws IOException {
         var code = GeneratedSamples.code("raft-service");
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of("members", "1"));

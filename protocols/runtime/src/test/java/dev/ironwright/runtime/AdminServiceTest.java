@@ -36,7 +36,7 @@ class AdminServiceTest {
 
     @Tag("integration")
     @Test
-    void captureFailsAfterPauseHasExpired() throws Exception {
+    void backupCaptureFailsIfTheServersPauseHasAlreadyExpired() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var client = Client.connect(ECHO, cluster.configuration())) {
             awaitHealthy(cluster.configuration());

@@ -47,7 +47,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void aPathMayHaveQuotesACommentOrAHomePrefix() throws Exception {
+    void dataPathMayBeQuotedHaveATrailingCommentOrStartWithTilde() throws Exception {
         assertEquals(folder.resolve("data"), data("data  # fast disk"));
         assertEquals(folder.resolve("disk #2"), data("\"disk #2\" # fast"));
         assertEquals(folder.resolve("a#b"), data("a#b"));
@@ -58,7 +58,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void existingDirectoryWithHashInNameIsUsedUnlessAmbiguous() throws Exception {
+    void hashSignIsPartOfTheDataPathIfOnlyThatDirectoryExists() throws Exception {
         var literal = Files.createDirectory(folder.resolve("data # note"));
         assertEquals(literal, data("data # note"));
         Files.createDirectory(folder.resolve("data"));
@@ -126,7 +126,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void nonLoopbackAddressWithoutTlsRequiresOpenSetting() throws Exception {
+    void nonLoopbackAddressWithoutTlsIsRejectedUnlessOpenIsTrue() throws Exception {
         var publicAddressConfig = "host.replica0 = 0.0.0.0:7400\nset.others = 0\n";
         var error = assertThrows(BadConfigurationException.class, () -> read(publicAddressConfig));
         assertEquals(
@@ -138,7 +138,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void udpRejectsTlsAndRequiresOpenSettingBeyondLoopback() throws Exception {
+    void udpIsRejectedWithTlsOrOnANonLoopbackAddressUnlessOpenIsTrue() throws Exception {
         var file = folder.resolve("cluster.conf");
         var udp = "transport = udp\nhost.replica0 = 0.0.0.0:7400\nset.others = 0\n";
         var publicAddressConfig = assertThrows(BadConfigurationException.class, () -> read(udp));

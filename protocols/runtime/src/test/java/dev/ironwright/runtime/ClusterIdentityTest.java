@@ -36,7 +36,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void renamingAClusterRequiresAForceRecoveryFile() throws IOException {
+    void recoveryUnderANewClusterNameFailsUnlessAForceRecoveryFileExists() throws IOException {
         recover("staging");
         var message = assertThrows(IOException.class, () -> recover("production")).getMessage();
         assertTrue(message.contains("cluster staging, not production"), message);
@@ -46,7 +46,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void peerBelongsToAnotherClusterIfNoMemberIdMatches() {
+    void peerIsFromAnotherClusterIfAllCommonlyKnownMemberIdsDiffer() {
         assertTrue(members(1L, 2L, 0L).isFromOtherCluster(members(7L, 8L, 9L)));
         assertFalse(members(1L, 2L, 3L).isFromOtherCluster(members(0L, 2L, 9L)));
         assertFalse(members(1L, 2L, 3L).isFromOtherCluster(members(0L, 0L, 9L)));

@@ -77,7 +77,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void manyRedundantRepliesTurnServerRepliesOff() {
+    void connectionDisablesRepliesAfterManyRedundantOnes() {
         assertFalse(server.connection.repliesDisabled());
         recordReplies(REPLIES, false);
         assertTrue(server.connection.repliesDisabled());
@@ -85,14 +85,14 @@ final class ConnectionTest {
     }
 
     @Test
-    void usefulReplyTurnsServerRepliesBackOn() {
+    void connectionReenablesRepliesAfterOneUsefulReply() {
         recordReplies(REPLIES, false);
         recordReplies(1, true);
         assertFalse(server.connection.repliesDisabled());
     }
 
     @Test
-    void newRequestTurnsServerRepliesBackOn() {
+    void connectionReenablesRepliesWhenANewRequestIsSent() {
         recordReplies(REPLIES, false);
         client.send(MESSAGE, server);
         assertEquals(1, server.received);
@@ -102,7 +102,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void occasionalRedundantRepliesLeaveServerRepliesOn() {
+    void connectionKeepsRepliesEnabledWhenOnlySomeAreRedundant() {
         for (int i = 0; i < REPLIES; i++) {
             recordReplies(1, i % 2 == 0);
         }

@@ -45,7 +45,7 @@ final class DatagramsTest {
     }
 
     @Test
-    void smallFramesUseUdpAndLargeRequestsStillSucceed() throws Exception {
+    void smallRequestsAreSentOverUdpAndOneMebibyteRequestsStillSucceed() throws Exception {
         try (var cluster = LocalCluster.withUdp(ECHO, 3, folder);
                 var client = Client.connect(ECHO, cluster.configuration())) {
             awaitUdp(cluster);

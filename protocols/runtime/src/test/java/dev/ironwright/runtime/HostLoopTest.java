@@ -126,7 +126,7 @@ class HostLoopTest {
     }
 
     @Test
-    void replacementServerWithAdmittedIncarnationIsAccepted() throws IOException {
+    void replacementServerIsAcceptedIfTheClusterHasAdmittedItsIncarnationId() throws IOException {
         start(names.get(2), ADMITTED_INCARNATION, Set.of());
         connect();
         sendRequest("one");

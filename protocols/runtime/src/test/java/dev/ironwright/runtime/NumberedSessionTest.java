@@ -62,7 +62,7 @@ class NumberedSessionTest {
 
     /// The new leader is C, but B is always the first to answer.
     @Test
-    void findsNewLeaderEvenIfFollowerRepliesFirst() {
+    void clientFindsTheNewLeaderEvenIfAFollowerRepliesFirst() {
         int timeouts = 0;
         for (long number = 1; number <= 20; number++) {
             if (!sendRequest().equals(List.of(C))) {
@@ -77,7 +77,7 @@ class NumberedSessionTest {
     }
 
     @Test
-    void keepsPreferringOnlyServerThatReplies() {
+    void clientKeepsSendingToTheOnlyServerThatReplies() {
         assertEquals(List.of(A), sendRequest());
         session.askAgain();
         assertTrue(receiveReply(A, 1));
@@ -93,7 +93,7 @@ class NumberedSessionTest {
     }
 
     @Test
-    void requestNumbersStartAtOneIfProtocolUsesInt() {
+    void requestNumbersStartAtOneIfTheProtocolLimitsThemToIntRange() {
         var numbers = new NumberCodec();
         var small =
                 new NumberedSession(
@@ -117,7 +117,7 @@ class NumberedSessionTest {
     }
 
     @Test
-    void followerRepliesAreRedundantOnlyIfPreferredServerAlsoReplies() {
+    void followerRepliesCountAsRedundantOnlyWhileTheLeaderAlsoReplies() {
         for (long number = 1; number <= 9; number++) {
             sendRequest();
             receiveReply(B, number);

@@ -33,7 +33,7 @@ class RecoverySimulationTest {
 
     @Tag("integration")
     @Test
-    void recoveryWithDamagedFilesOrEditedCodeFailsOrLosesNothing() {
+    void recoveryAfterFileDamageOrCodeChangeIsEitherRejectedOrLosesNoData() {
         int rejectedCount = 0;
         for (long seed = 0; seed < 50; seed++) {
             rejectedCount += simulation(Seeds.of(seed)).runWithRecoveryFaults(Simulation::isQuiet);
@@ -42,7 +42,7 @@ class RecoverySimulationTest {
     }
 
     @Test
-    void onlyServerWithAnotherClustersDataDirectoryStops() {
+    void serverStartedOnAnotherClustersDiskStopsWhileItsPeersKeepRunning() {
         var staging = simulation(Seeds.of(1000));
         staging.run(Simulation::isQuiet);
         for (int seed = 0; seed < 20; seed++) {

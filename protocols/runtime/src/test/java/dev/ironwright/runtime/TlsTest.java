@@ -143,7 +143,7 @@ final class TlsTest {
 
     @Tag("integration")
     @Test
-    void clientsOnTheIoThreadExchangeLargeMessages() throws Exception {
+    void siblingClientsSharingAnIoThreadExchangeLargeMessagesOverTls() throws Exception {
         try (var cluster = cluster()) {
             try (var first = Client.connect(ECHO, cluster.configuration(client))) {
                 for (int i = 0; i < 12; i++) {
@@ -159,7 +159,7 @@ final class TlsTest {
 
     @Tag("integration")
     @Test
-    void onlyAServerCertificatePermitsABackup() throws Exception {
+    void backupIsAllowedWithAServerCertificateButNotWithAClientCertificate() throws Exception {
         try (var cluster = cluster()) {
             AdminServiceTest.awaitHealthy(cluster.configuration(client));
             try (var outsider = AdminClient.connect(cluster.configuration(client), TIMEOUT);

@@ -11,7 +11,7 @@ class SpacesTest {
     }
 
     @Test
-    void literalsKeepTheirSpaces() {
+    void nonBreakingSpacesAreNormalizedOnlyOutsideQuotedLiterals() {
         assertEquals(
                 withNoBreakSpaces("f('\"', '_', \"a\\\"_$1\") it's \"open end"),
                 Spaces.normalizeOutsideQuotes(
@@ -19,7 +19,7 @@ class SpacesTest {
     }
 
     @Test
-    void marginsAreNormalizedAndTheTextBetweenThemIsKept() {
+    void normalizeMarginsChangesOnlyLeadingAndTrailingWhitespace() {
         var line = withNoBreakSpaces("\u200B_\ta_b_\u2060 ");
         assertEquals(withNoBreakSpaces(" \ta_b"), Spaces.normalizeMargins(line));
         assertEquals(withNoBreakSpaces("a_b"), Spaces.strip(line));

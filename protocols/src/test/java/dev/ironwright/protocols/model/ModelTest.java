@@ -109,7 +109,7 @@ class ModelTest {
     }
 
     @Test
-    void actionParameterTakesItsRangeFromTheBoundNamedAsItsPlural() {
+    void actionParameterAmountTakesItsValuesFromTheBoundNamedAmounts() {
         assertEquals(
                 List.of(new Counters.Add(2), new Counters.Add(7)),
                 instance(Map.of("amounts", "2,7")).actions().stream()
@@ -139,7 +139,7 @@ class ModelTest {
     }
 
     @Test
-    void codeRootsAreProtocolActionsClaimsAndStepConstraints() {
+    void rootClassesOfAModelAreItsProtocolActionsClaimsAndStepConstraints() {
         assertEquals(
                 Stream.of(
                                 Counters.class,

@@ -26,13 +26,13 @@ class SeedsTest {
     }
 
     @Test
-    void seedEqualsItsIndexByDefault() {
+    void seedIsUnchangedWhenNoBaseSeedPropertyIsSet() {
         System.clearProperty(Seeds.SEED_PROPERTY);
         assertEquals(7, Seeds.of(7));
     }
 
     @Test
-    void baseOffsetsEverySeed() {
+    void baseSeedPropertyIsAddedToEverySeed() {
         System.setProperty(Seeds.SEED_PROPERTY, "1000");
         assertEquals(1007, Seeds.of(7));
         assertEquals(1007, Seeds.ofInt(7));

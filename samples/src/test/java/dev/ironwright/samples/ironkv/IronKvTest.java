@@ -28,7 +28,7 @@ import java.util.Optional;
 class IronKvTest {
 
     @Test
-    void aConfigurationUsesThePrecompiledModel() {
+    void variantThatOnlyChangesSettingsUsesThePrecompiledModelClass() {
         var loaded = Loader.load("iron-kv:large");
         assertEquals(IronKv.class, loaded.model().type());
         assertEquals("iron-kv:large", loaded.name());
@@ -65,7 +65,7 @@ class IronKvTest {
 
     @Tag("long")
     @Test
-    void threeHostsShareKeysAndMoveRangesTwice() {
+    void threeHostVariantReachesItsKeySharingAndRangeMoveGoals() {
         goalsAreReachedInExpectedNumberOfSteps("three-hosts", "RangeMovesTwice=10 KeysAreShared=5");
     }
 
@@ -79,7 +79,7 @@ class IronKvTest {
     }
 
     @Test
-    void roundRobinConfigurationHoldsAndEnablesEveryHostAction() {
+    void roundRobinVariantHoldsAndOnlyForgeAndRequestGetAreNeverEnabled() {
         var loaded = Loader.load("iron-kv:round-robin");
         var report = check(loaded.model(), loaded.variant().orElseThrow().settings());
         assertInstanceOf(Verdict.Holds.class, report.verdict());

@@ -64,7 +64,7 @@ class IronRslTest {
     /// This bug takes the longest to find, so its variant file has no expected verdict.
     @Tag("long")
     @Test
-    void overstatedProgressViolatesStateTransferInvariant() {
+    void bugThatOverstatesReplicaProgressViolatesTheStateTransferInvariant() {
         var violated = assertInstanceOf(Verdict.Violated.class, check("overstates").verdict());
         assertEquals("TransferredStateAlwaysValid", violated.property());
         assertEquals(39, violated.trace().length());
@@ -91,7 +91,7 @@ class IronRslTest {
 
     @Tag("long")
     @Test
-    void brokenPromiseViolatesRefinementAfterLongTrace() {
+    void bugThatBreaksAPaxosPromiseViolatesRefinementWithALongCounterexample() {
         seededBugViolatesRefinement("breaks-promise", "2", 30);
     }
 
@@ -108,7 +108,7 @@ class IronRslTest {
 
     /// IronFleet's CanonicalizeBallot, on which its inductions over ballots rest.
     @Test
-    void ballotOrderMatchesCanonicalNumbering() {
+    void successiveBallotsAreOrderedAndNumberedConsecutively() {
         var ballots =
                 Stream.iterate(new Ballot(0, 0), ballot -> ballot.successor(3)).limit(9).toList();
         for (int i = 0; i < ballots.size(); i++) {
@@ -120,7 +120,7 @@ class IronRslTest {
     }
 
     @Test
-    void replyCacheMayKeepOldReplyNewReplyOrNeither() {
+    void replyCacheUpdateNondeterministicallyKeepsOldReplyNewReplyOrNeither() {
         var client = new HostId("client", 0);
         var oldReply = new Reply(client, 1, "1");
         var newReply = new Reply(client, 2, "2");
@@ -132,7 +132,7 @@ class IronRslTest {
 
     /// With checkpoints 3, 1 and 2, a quorum of two replicas has reached slot 2.
     @Test
-    void quorumCheckpointIsNthHighestReportedCheckpoint() {
+    void secondHighestOfThreeReportedCheckpointsIsTheMiddleOne() {
         var acceptor = new Acceptor(new Ballot(0, 0), Map.of(), List.of(3L, 1L, 2L), 0);
         assertEquals(2, acceptor.nthHighestCheckpoint(2));
     }

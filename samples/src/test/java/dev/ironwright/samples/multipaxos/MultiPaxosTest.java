@@ -62,7 +62,7 @@ class MultiPaxosTest {
                     '',                      299616, 1190507, 31
                     lastBallot=3 lastSlot=1, 263904,  858833, 33
                     """)
-    void holdsWithExpectedStateCountsAtLargerBounds(
+    void claimsHoldWithExpectedStateCountsAtLargerBounds(
             String bounds, long distinct, long generated, int depth) {
         holdsWithExpectedStateCounts(bounds, distinct, generated, depth);
     }
@@ -89,7 +89,7 @@ class MultiPaxosTest {
 
     @Tag("long")
     @Test
-    void anyVoteBugViolatesAgreementAfterLongTrace() {
+    void seededAnyVoteBugViolatesAgreementWithALongCounterexample() {
         seededBugViolatesMainSafetyClaim("any-vote", "Agreement", 26);
     }
 

@@ -64,7 +64,7 @@ class RaftTest {
                     servers=5 terms=1 entries=1, 64883,   721266, 16
                     '',                      2180849, 16637992, 25
                     """)
-    void holdsWithExpectedStateCountsAtLargerBounds(
+    void claimsHoldWithExpectedStateCountsAtLargerBounds(
             String bounds, long distinct, long generated, int depth) {
         holdsWithExpectedStateCounts(bounds, distinct, generated, depth);
     }

@@ -20,7 +20,7 @@ class StoreTest {
     }
 
     @Test
-    void anEvictedRequestIsRejectedAndANewOneIsExecuted() {
+    void retryFromAnEvictedSessionIsRejectedButANewRequestIsExecuted() {
         var store = Store.EMPTY.applying(put(0, 1, "of an earlier release"));
         for (int i = 1; i <= 4 * Store.SESSIONS; i++) {
             store = store.applying(put(i, FIRST + i, "v" + i));

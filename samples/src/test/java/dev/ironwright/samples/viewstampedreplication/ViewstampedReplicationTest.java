@@ -57,7 +57,7 @@ class ViewstampedReplicationTest {
     /// The default bounds exclude state transfer. With it, only one request is feasible.
     @Tag("long")
     @Test
-    void stateTransferConfigurationEnablesEveryActionExceptAskNext() {
+    void stateTransferVariantHoldsAndOnlyTheAskNextActionIsNeverEnabled() {
         var report = check(Model.of(ViewstampedReplication.class), "requests=1 stateTransfer=true");
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         var neverEnabled = report.coverage().actions().stream().filter(it -> it.enabled() == 0);

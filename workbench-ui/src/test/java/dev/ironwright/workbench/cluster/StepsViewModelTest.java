@@ -13,7 +13,7 @@ import java.util.Set;
 class StepsViewModelTest {
 
     @Test
-    void hiddenActionsAreResetOnlyWhenAnotherModelRuns() {
+    void actionFilterIsKeptForTheSameModelAndClearedForAnotherModel() {
         var steps = new StepsViewModel(ManualExecutors.immediate());
         var relay = Relays.subject();
         steps.reset(relay);

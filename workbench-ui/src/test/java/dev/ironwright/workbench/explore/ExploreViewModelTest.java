@@ -161,7 +161,7 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void finishedPathSearchKeepsAStateThatTheUserSelectedMeanwhile() {
+    void pathSearchResultDoesNotChangeTheSelectionIfTheUserMovedMeanwhile() {
         begin();
         explore.shortestPath().startSearch(new SearchTarget.Goal("Started"));
         explore.actionList().takeStep(step("Hand"));

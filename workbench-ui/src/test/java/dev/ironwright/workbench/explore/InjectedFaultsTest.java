@@ -69,7 +69,7 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void discardedPacketsGetACrossAndAreNeverDelivered() {
+    void packetsDiscardedWhenAPartitionHealsAreMarkedDiscardedAndNeverDelivered() {
         begin("raft");
         run(() -> explore.network().moveToNextGroup(SERVER0));
         run(() -> explore.playback().fireTimeout(SERVER0));
@@ -89,7 +89,7 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void splitVoteKeepsItsOriginalReasonAfterTheNextElection() {
+    void refusedVoteRequestKeepsItsRefusalReasonAfterTheNextElection() {
         begin("raft");
         List.of(SERVER0, SERVER1, SERVER2, SERVER0)
                 .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
@@ -102,7 +102,7 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void changingAFaultInAnEarlierStateStartsABranchThatIsSavedAndUndone(@TempDir Path folder) {
+    void injectingAFaultInAnEarlierStateStartsABranchThatCanBeUndoneAndSaved(@TempDir Path folder) {
         begin("raft");
         run(() -> explore.playback().fireTimeout(SERVER0));
         var originalNode = currentNode();
@@ -131,7 +131,7 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void outlineGroupsACommandsStepsAndOmitsHiddenActions() {
+    void historyOutlineGroupsTheStepsOfOneCommandAndOmitsHiddenActions() {
         begin("raft");
         run(() -> explore.playback().fireTimeout(SERVER0));
         run(explore.playback()::runUntilQuiescent);
@@ -149,7 +149,7 @@ class InjectedFaultsTest {
 
     @Tag("integration")
     @Test
-    void replyThatHasArrivedLetsTheClientContinueAfterItsSenderIsIsolated() {
+    void clientContinuesWithAnAlreadyArrivedReplyAfterItsSenderIsIsolated() {
         begin("viewstamped-replication");
         run(explore.playback()::runUntilQuiescent);
         assertTrue(

@@ -44,7 +44,7 @@ class LibraryViewModelTest {
     }
 
     @Test
-    void bestMatchPrefersAnExactNameToAPartOfANameOrADescription() {
+    void librarySearchRanksAnExactNameAbovePartialNameAndDescriptionMatches() {
         library.addRecentFile("/home/lock/MultiPaxos.java");
         assertEquals("paxos", bestMatchOf(" Paxos"));
         assertEquals("paxos", bestMatchOf("pax"));

@@ -96,7 +96,7 @@ class ClaimsWindowTest {
 
     @Tag("integration")
     @Test
-    void allClaimsViolatedInTheLastStateAreMarkedViolated() {
+    void everyClaimThatTheCounterexampleViolatesIsMarkedViolated() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit:breaks-its-word");
             window.press(KeyCode.F5);
@@ -158,7 +158,7 @@ class ClaimsWindowTest {
 
     @Tag("integration")
     @Test
-    void failedLivenessProofChainShowsItsStages() {
+    void invalidLivenessProofIsMarkedBrokenAndItsStepsAreShown() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "lock:keeps-the-lock");
             set(window, "fair", "true");

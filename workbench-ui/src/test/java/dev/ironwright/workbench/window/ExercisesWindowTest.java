@@ -98,7 +98,7 @@ class ExercisesWindowTest {
     }
 
     @Test
-    void bugHuntModeDisablesSearchAndSavesAManuallyFoundViolation() throws IOException {
+    void bugHuntModeDisablesSearchAndLetsUserSaveAManuallyFoundViolation() throws IOException {
         var file = folder.resolve("found.scenario");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var jar = folder.resolve("anna.jar");

@@ -110,7 +110,7 @@ class ExploreWindowTest {
 
     @Tag("integration")
     @Test
-    void randomStepKeyExtendsThePathAndEnabledActionsAreListedFirst() {
+    void randomStepShortcutTakesAStepAndEnabledActionsPrecedeDisabledOnes() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int i = 1; i < 5; i++) {
@@ -244,7 +244,7 @@ class ExploreWindowTest {
 
     @Tag("integration")
     @Test
-    void viewChangeScenarioShowsEveryHostWithoutViolations() {
+    void viewChangeScenarioShowsACardPerHostAndViolatesNoClaim() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "iron-rsl");
             openScenario(window, "iron-rsl/view-suspected");

@@ -22,7 +22,7 @@ class GettingStartedWindowTest {
     private static final Path PAGE = Path.of("..", "docs", "getting-started.md");
 
     @Test
-    void tutorialModelIsViolatedAndItsFixHolds() throws IOException {
+    void tutorialModelViolatesAClaimAndItsFixedVersionPasses() throws IOException {
         // A temporary folder's random name would appear in the screenshots.
         var folder = Files.createDirectories(Path.of("target", "getting-started"));
         var file = folder.resolve("Ticket.java");

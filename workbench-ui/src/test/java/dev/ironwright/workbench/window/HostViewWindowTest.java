@@ -118,7 +118,7 @@ class HostViewWindowTest {
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"iron-kv", "two-phase-commit", "peterson"})
-    void everyHostGetsACardWithOrWithoutACustomPicture(String model) {
+    void hostViewShowsOneCardPerHostWhetherOrNotTheModelDefinesAPicture(String model) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, model);
             for (int i = 0; i < 3; i++) {
@@ -185,7 +185,7 @@ class HostViewWindowTest {
 
     @Tag("integration")
     @Test
-    void searchFromOutsideTheBoundsGetsAWarningLabelAndAStateLimit() {
+    void searchFromAStateBeyondTheModelBoundsIsLabelledAsSuchAndHasAStateLimit() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int term = 1; term <= 3; term++) {

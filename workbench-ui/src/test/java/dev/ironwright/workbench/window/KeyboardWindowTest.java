@@ -27,7 +27,7 @@ import java.util.HashSet;
 class KeyboardWindowTest {
 
     @Test
-    void viewChangeNeedsNoMouseAndTheFocusSurvivesEveryStep() {
+    void viewChangeCanBeDrivenByKeyboardAloneWithoutLosingFocus() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             explore(window, "iron-rsl");
             press(window, KeyCode.SHIFT, KeyCode.F4);
@@ -60,7 +60,7 @@ class KeyboardWindowTest {
     }
 
     @Test
-    void keysIsolateHostsAndDropPacketsAndEveryTabStopHasARing() {
+    void keyboardCanIsolateHostsAndDropPacketsAndEveryTabStopShowsAFocusRing() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             press(window, KeyCode.F4);

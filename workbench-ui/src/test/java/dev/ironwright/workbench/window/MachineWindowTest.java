@@ -23,7 +23,7 @@ class MachineWindowTest {
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("now");
 
     @Test
-    void stateMachineHighlightsFollowTheSelectedStep() {
+    void stateMachineDiagramHighlightsTheHostStatesOfTheSelectedStep() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("raft");
             window.setBound("terms", "1");

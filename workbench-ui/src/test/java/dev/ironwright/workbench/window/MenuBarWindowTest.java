@@ -73,7 +73,7 @@ class MenuBarWindowTest {
     }
 
     @Test
-    void f10StartsTheClusterInsteadOfActivatingTheMenuBar() {
+    void f10TriggersTheStartClusterCommandInsteadOfActivatingTheMenuBar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.press(KeyCode.F10);
             assertTrue(window.text(".notice > .label").startsWith("No model is open"));

@@ -22,7 +22,7 @@ class NewProtocolWindowTest {
 
     @Tag("integration")
     @Test
-    void newProjectAndItsImplementationCanShareAParentFolder(@TempDir Path folder) {
+    void codeForANewProjectCanBeGeneratedIntoASiblingFolder(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.chooseFiles(folder.resolve("my-protocol"));
             window.click("#start-new");

@@ -45,7 +45,7 @@ class PartitionWindowTest {
     @TempDir private Path folder;
 
     @Test
-    void ironRslAnswersTheSeparatedClientAfterHealing() throws IOException {
+    void ironRslAnswersAMinoritySideClientAfterThePartitionHeals() throws IOException {
         try (var window = openExample(Theme.LIGHT, "iron-rsl")) {
             var request = "#host-client0 .action-SendRequest";
             click(window, request, RUN, request, "#deliver-all");
@@ -80,7 +80,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void raftOverwritesTheOldLeadersEntryAfterHealing() throws IOException {
+    void raftOverwritesTheOldLeadersLogEntryAfterThePartitionHeals() throws IOException {
         try (var window = openExample(Theme.DARK, "raft")) {
             var newRequest = "#host-server1 .action-ClientRequest";
             click(window, "#host-server0 .host-timeout", RUN, NETWORK, "#group-of-server0");
@@ -105,7 +105,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void viewstampedReplicationCommitsTheSeparatedRequestAfterHealing() throws IOException {
+    void viewstampedReplicationCommitsAMinoritySideRequestAfterThePartitionHeals() throws IOException {
         try (var window = openExample(Theme.LIGHT, "viewstamped-replication")) {
             click(window, RUN, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK);
             click(
@@ -130,7 +130,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void keyboardPartitionsCutsHealsAndFindsTheEvents() {
+    void keyboardCanPartitionCutLinksHealTheNetworkAndJumpToEvents() {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(window, "#host-server0 .host-timeout");
             window.press(KeyCode.CONTROL, KeyCode.K);
@@ -157,7 +157,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void splitVoteShowsEveryRefusedRequestWithItsReason() throws IOException {
+    void everyRefusedVoteRequestOfASplitVoteIsShownWithItsReason() throws IOException {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(
                     window,
@@ -181,7 +181,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void fieldLeadsToItsLastChangeAndASearchNamesItsStartingState() {
+    void ctrlClickOnAFieldJumpsToItsLastChangeAndSearchFromThereNamesThatState() {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(window, "#host-server0 .host-timeout", RUN, "#host-server2 .host-stop");
             // A Ctrl+click on server0's term, which may be scrolled out of view.
@@ -228,7 +228,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void zoomThatFitsADiagramEndsWithAnotherModelOrAPresentation() {
+    void zoomToFitIsResetByOpeningAnotherModelOrStartingAPresentation() {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(window, "#host-server0 .host-timeout", RUN);
             var sequenceView =

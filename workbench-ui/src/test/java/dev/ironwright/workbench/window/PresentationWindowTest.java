@@ -39,7 +39,7 @@ class PresentationWindowTest {
         "view-changes/two-leaders, 1280, 800, 1",
         "view-changes/two-leaders, 1920, 1080, 1.75"
     })
-    void remoteControlShowsLeadingStepsThenQuestionThenAnswer(
+    void presentationClickerShowsTheStepsThenTheQuestionThenTheAnswer(
             String name, int width, int height, double scale) throws IOException {
         var file = Path.of("..", "course", name + ".scenario");
         var lines = Scenario.parse(name, Files.readString(file)).lines();
@@ -118,7 +118,7 @@ class PresentationWindowTest {
     }
 
     @Test
-    void questionsAboutOneStateAreAskedInTurnAndLeavingKeepsTheScenarioIntact(@TempDir Path folder)
+    void questionsOnOneStateAreAskedInOrderAndExitingKeepsAllScenarioSteps(@TempDir Path folder)
             throws IOException {
         var scenarioText =
                 """

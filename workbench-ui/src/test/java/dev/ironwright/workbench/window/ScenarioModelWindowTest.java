@@ -24,7 +24,7 @@ import java.nio.file.Path;
 class ScenarioModelWindowTest {
 
     @Test
-    void runChecksTheModelAndBoundsOfAnOpenedScenario(@TempDir Path folder) throws IOException {
+    void runCommandUsesTheModelAndBoundsOfTheOpenedScenario(@TempDir Path folder) throws IOException {
         var scenarioFile =
                 Files.writeString(
                         folder.resolve("grant.scenario"),
@@ -55,7 +55,7 @@ class ScenarioModelWindowTest {
     }
 
     @Test
-    void switchingBetweenExplorationsOpensTheirModels() {
+    void returningToAnEarlierExplorationReopensItsModel() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);

@@ -27,7 +27,7 @@ import java.util.List;
 class SearchFromStateWindowTest {
 
     @Test
-    void chainsTabShowsWhichLivenessProofStageTheSelectedStateIsIn() {
+    void chainsTabShowsWhichLivenessProofStepAppliesToTheSelectedState() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.setBound("fair", "true");

@@ -46,7 +46,7 @@ class SymbolicWindowTest {
 
     @Tag("integration")
     @Test
-    void symbolicSearchIsTheDefaultOnlyWhileASymbolicModelVariantIsOpen() {
+    void searchModeDefaultsToSymbolicOnlyWhileAVariantThatRequestsItIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var form = window.model().form();
             var order = form.options().strategy().orderProperty();

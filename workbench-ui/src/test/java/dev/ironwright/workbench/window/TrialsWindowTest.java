@@ -43,7 +43,7 @@ class TrialsWindowTest {
 
     @Tag("integration")
     @Test
-    void codeGenerationAndTraceReductionReportSuccess(@TempDir Path folder) {
+    void codeGenerationAndReductionOfATraceToAtomicStepsBothSucceed(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var analyses = window.model().analyses();
             window.open("lock");

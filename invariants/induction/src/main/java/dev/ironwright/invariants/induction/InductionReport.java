@@ -200,6 +200,13 @@ public record InductionReport(
         return claimNames;
     }
 
+    /// @deprecated Use [#brokenClaimNames].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Set<String> broken() {
+        return brokenClaimNames();
+    }
+
     /// The verdict in reports: `inductive`, `not-inductive` or `unknown`.
     public String verdict() {
         if (isRefuted()) {

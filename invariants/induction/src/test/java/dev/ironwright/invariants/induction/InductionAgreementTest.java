@@ -51,13 +51,13 @@ class InductionAgreementTest {
     }
 
     @Test
-    void solverAgreesWithBruteForceWhenActionsReadInboxes() {
+    void solverAgreesWithBruteForceWhenActionsReadSetsOfReceivedPackets() {
         seeds(0, 6).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
     @Tag("long")
     @Test
-    void solverAgreesWithBruteForceOnManyInboxModels() {
+    void solverAgreesWithBruteForceOnManyModelsThatReadSetsOfReceivedPackets() {
         seeds(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 

@@ -81,7 +81,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void counterexampleMarksUnreadFieldAsIrrelevant() {
+    void fieldThatIsNeverReadIsMarkedIrrelevantInTheCounterexample() {
         var found =
                 onlyCounterexample(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
         for (var part : found.relevantParts()) {
@@ -106,7 +106,7 @@ class InductionAnswersTest {
 
     /// Of the 12^3 tuples, only 684 give each host a single state.
     @Test
-    void claimSizeLimitCountsOnlyFeasibleVariableAssignments() {
+    void limitOnClaimEncodingSizeCountsOnlyFeasibleVariableAssignments() {
         var instance = Model.of(Switches.class).within(Map.of(), Optional.empty());
         var space =
                 new StateSpace(instance, new ObservedValues(() -> new StateSample(instance)), 100);
@@ -166,7 +166,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void stepLeavingDeclaredRangeBreaksTypeCorrectness() {
+    void stepThatExceedsAFieldsDeclaredRangeViolatesTheTypeInvariant() {
         var report = decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Small");
         assertEquals(Set.of(InductionReport.TYPE_INVARIANT_NAME), report.brokenClaimNames());
         assertTrue(
@@ -206,7 +206,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void aViolationOutsideTheExploredValuesIsFound() {
+    void inductionFindsCounterexampleWithValuesThatNoReachableStateHas() {
         var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostTwo");
         assertEquals(Set.of("AtMostTwo"), report.brokenClaimNames());
         assertInstanceOf(
@@ -243,7 +243,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void generalizedCounterexampleStatesWhichPacketMustBeAbsent() {
+    void generalizedCounterexampleIncludesThePacketThatMustBeAbsent() {
         var found =
                 onlyCounterexample(
                         decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
@@ -253,7 +253,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void reportMarksFieldDomainThatWasTruncatedByValueLimit() {
+    void fieldDomainCutOffByMaxValuesPerTypeIsReportedAsRestricted() {
         var report =
                 Induction.decide(
                         Model.of(Derived.class).within(Map.of("counters", "2"), Optional.empty()),
@@ -271,7 +271,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void claimOverAllPacketsIsCheckedOnEverySubset() {
+    void inductionFindsCounterexampleToClaimThatReadsTheWholePacketSet() {
         var found =
                 onlyCounterexample(
                         decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneIsPassed"));
@@ -281,7 +281,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void claimOverTooManyPacketsIsRejectedWithTheCount() {
+    void claimThatReadsOver16PossiblePacketsIsRejectedWithThePacketCount() {
         var instance = Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty());
         var request =
                 new InductionRequest(

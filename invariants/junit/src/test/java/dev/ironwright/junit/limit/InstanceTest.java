@@ -69,7 +69,7 @@ class InstanceTest {
     }
 
     @Test
-    void anAnonymousSubclassKeepsCapturedValuesAndIsInstrumented() {
+    void anonymousProtocolSubclassKeepsCapturedValuesAndGetsOverflowChecks() {
         assertHolds(doubling(0));
         assertFails("Violated: Small", doubling(2));
         assertFails("overflow", doubling(Integer.MAX_VALUE));

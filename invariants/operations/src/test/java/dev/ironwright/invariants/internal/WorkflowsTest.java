@@ -80,7 +80,7 @@ class WorkflowsTest {
     }
 
     @Test
-    void simulationWithoutViolationStatesThatItIsNotAProof() {
+    void reportOfSimulationWithoutViolationWarnsThatItIsNotAProof() {
         var document =
                 new SimulationDocument(
                                 Turnstile.withLimit(SAFE),
@@ -115,7 +115,7 @@ class WorkflowsTest {
     }
 
     @Test
-    void inferredLemmaIsCompiledIntoTheModelAndConfirmed() {
+    void inferredLemmaIsCompiledIntoTheModelAndConfirmedInductive() {
         var result =
                 new InferenceCheck(
                                 Turnstile.LOADED,
@@ -130,7 +130,7 @@ class WorkflowsTest {
     }
 
     @Test
-    void mutationTestingCreditsTheClaimThatKillsAMutant() {
+    void mutationReportNamesTheClaimThatKilledAMutant() {
         var report = mutate(SAFE);
 
         assertFalse(report.wasInterrupted());

@@ -177,7 +177,7 @@ class ReductionAdviceTest {
     }
 
     @Test
-    void appliesBestAdviceThatNeedsNoModelChange() {
+    void applyingBestAdviceSkipsAdviceThatRequiresAModelChange() {
         var instance = ballots(Map.of());
         var report = report(instance, PLAN);
         var applied =

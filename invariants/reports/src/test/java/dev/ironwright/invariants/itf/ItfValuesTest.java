@@ -67,7 +67,7 @@ class ItfValuesTest {
     }
 
     @Test
-    void equalRecordsThatResembleItfVariantsDecodeToEqualValues() {
+    void equalRecordsShapedLikeItfTaggedUnionsStayEqualAfterJsonRoundTrip() {
         var json = ItfValues.toJson(ValueTrees.of(new Parcel("x", 1)));
         var other = ItfValues.toJson(ValueTrees.of(new Parcel("x", 1)));
         assertEquals(ItfValues.fromJson(json), ItfValues.fromJson(other));

@@ -242,7 +242,7 @@ class TruncationTest {
         "RENEWED, false, false, liveness",
         "RENEWED, true, true, liveness"
     })
-    void clockBoundMakesVerdictInconclusiveOnlyIfLaterTimeAffectsBehaviour(
+    void clockLimitMakesLivenessInconclusiveOnlyIfLaterTicksWouldMatter(
             Timer timer, boolean fair, boolean assumed, String verdict) {
         assertResult(verdict, "the last tick", check(Lease.class, new Time(timer, fair, assumed)));
     }
@@ -258,7 +258,7 @@ class TruncationTest {
     }
 
     @Test
-    void verdictsNameBoundsAndAssumptions() {
+    void livenessVerdictTextMentionsTheBoundOrAssumptionItDependsOn() {
         assertPrints(
                 "Bounded by the step constraint FewSteps.",
                 check(Duel.class, new Ballots(true, 3, 0, false)));
@@ -280,7 +280,7 @@ class TruncationTest {
     }
 
     @Test
-    void assumingAClaimThatIsNotAConstraintIsRejected() {
+    void declaringAClaimAsAnAssumptionFailsUnlessItIsAConstraint() {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new Setup().assume("it decides", Duel.Decides.class));

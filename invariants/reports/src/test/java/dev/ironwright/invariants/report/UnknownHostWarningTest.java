@@ -61,7 +61,7 @@ class UnknownHostWarningTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shared", "state", "packet"})
-    void idOfANonexistentHostCausesAWarningInEverySearch(String location) {
+    void idOfANonexistentHostCausesAWarningInEverySearchOrder(String location) {
         for (var order : Order.values()) {
             var warnings = warnings(Map.of(location, "2"), order);
             assertEquals(

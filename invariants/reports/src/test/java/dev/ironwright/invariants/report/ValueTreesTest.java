@@ -50,7 +50,7 @@ class ValueTreesTest {
     private static final HostId B = new HostId("b", 1);
 
     @Test
-    void claimArgumentsUseTheNotationOfStates() {
+    void hostAndPacketArgumentsOfAClaimAreFormattedAsTheyAreInStates() {
         var hostState = new At<>(A, Optional.of(new Point(1, 2)));
         var packets = List.of(new Packet<>(A, B, new Ack(3)));
         assertEquals("[a0 (x=1, y=2)]", ValueText.of(new Hosts<>(List.of(hostState))));

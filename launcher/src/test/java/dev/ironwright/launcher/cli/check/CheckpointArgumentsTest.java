@@ -43,7 +43,7 @@ class CheckpointArgumentsTest {
     }
 
     @Test
-    void modelFilesAreSavedWithAbsolutePathAndVariant() {
+    void savedArgumentsUseAbsoluteFilePathsAndKeepTheVariantSuffix() {
         var pom = Path.of("pom.xml").toAbsolutePath().toString();
         assertEquals(List.of(pom + ":bug"), savedArguments("pom.xml:bug"));
         assertEquals(List.of("lock", "--trace", pom), savedArguments("lock", "--trace", "pom.xml"));
@@ -51,7 +51,7 @@ class CheckpointArgumentsTest {
 
     /// Earlier releases saved a folder's path if it had the name of the built-in protocol.
     @Test
-    void folderWithoutAModelResolvesToTheBuiltInOfThatName() throws IOException {
+    void resumeUsesTheBuiltInModelWhenTheSavedFolderOfThatNameHasNoModel() throws IOException {
         var folderNamedLikeBuiltIn = Files.createDirectory(folder.resolve("lock")).toString();
         var newOptions = Map.of("--workers", List.of("2"));
         assertEquals(

@@ -22,7 +22,7 @@ class ShippedCourseTest {
     private final ShippedCourse course = new ShippedCourse(ROOT);
 
     @Test
-    void onlyBundledLabNamesResolveToTheInstallationFolder() {
+    void labPathResolvesIntoTheInstallationOnlyIfItNamesABundledLab() {
         assertEquals(ROOT.resolve("course/lock"), course.resolveLab(Path.of("course/lock")));
         for (var unshippedPath : List.of("course/none", "docs", ".", "course/../docs")) {
             assertEquals(Path.of(unshippedPath), course.resolveLab(Path.of(unshippedPath)));

@@ -33,7 +33,7 @@ class WindowCourseTest {
     @TempDir private Path folder;
 
     @Test
-    void everyLessonFolderIsListedInTheOrderOfItsWeek() throws IOException {
+    void allLessonsAreListedInWeekOrder() throws IOException {
         var lessons = COURSE.lessons();
         try (var folders = Files.list(COURSE_FOLDER)) {
             assertEquals(
@@ -47,7 +47,7 @@ class WindowCourseTest {
     }
 
     @Test
-    void workingCopyNeverReplacesExistingFiles() throws IOException {
+    void creatingAWorkingCopyOfALabNeverOverwritesExistingFiles() throws IOException {
         var workingCopy = Files.createDirectory(folder.resolve("copy"));
         COURSE.createWorkingCopy(lesson("paxos"), workingCopy);
         var rulesFile = Files.writeString(workingCopy.resolve("handout/Rules.java"), "my work");
@@ -65,7 +65,7 @@ class WindowCourseTest {
     }
 
     @Test
-    void labIsRecognizedFromItsFolderAndItsModelButNotFromOtherFiles() {
+    void findLabFolderSucceedsOnlyForTheLabFolderAndItsHandout() {
         var labFolder = COURSE_FOLDER.resolve("paxos");
         for (var name : List.of(".", "handout", "handout/Rules.java")) {
             assertEquals(Optional.of(labFolder), COURSE.findLabFolder(labFolder.resolve(name)));
@@ -76,7 +76,7 @@ class WindowCourseTest {
     }
 
     @Test
-    void copyHasHiddenLevelsOnlyIfTheCourseIsInstalled() throws IOException {
+    void workingCopyOfALabHasHiddenGradingLevelsOnlyIfTheCourseIsInstalled() throws IOException {
         var workingCopy = folder.resolve("copy");
         COURSE.createWorkingCopy(lesson("lock"), workingCopy);
         var allLevels = COURSE.readLab(workingCopy).levels();
@@ -87,7 +87,7 @@ class WindowCourseTest {
     }
 
     @Test
-    void labWithoutAHandoutExpectsTheModelAndScenarioNextToItsInstructions() throws IOException {
+    void labWithoutStarterCodeExpectsModelAndScenarioInTheWorkingCopyRoot() throws IOException {
         var workingCopy = folder.resolve("copy");
         COURSE.createWorkingCopy(lesson("broken-paxos"), workingCopy);
         assertEquals(workingCopy.resolve("own-model.jar"), COURSE.modelPathOf(workingCopy));
@@ -123,7 +123,7 @@ class WindowCourseTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"lock", "two-phase-commit", "paxos", "raft", "view-changes", "sharding"})
-    void counterexamplesOfAnUnsolvedLabReplayInTheWorkingCopy(String labName) throws IOException {
+    void counterexamplesFromGradingAnUnsolvedLabReplayOnTheStudentsModel(String labName) throws IOException {
         var workingCopy = folder.resolve("copy");
         COURSE.createWorkingCopy(lesson(labName), workingCopy);
         var results = COURSE.grade(COURSE.readLab(workingCopy), new CompletableFuture<>(), _ -> {});

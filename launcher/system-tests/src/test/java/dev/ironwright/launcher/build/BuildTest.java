@@ -46,7 +46,7 @@ class BuildTest {
     }
 
     @Test
-    void buildsOnceUntilASourceChanges() throws Exception {
+    void buildScriptRerunsMavenOnlyAfterASourceFileChanges() throws Exception {
         assertEquals(0, build());
         assertEquals("Building Ironwright … protocols\n", output());
         assertEquals(0, build());
@@ -83,7 +83,7 @@ class BuildTest {
     }
 
     @Test
-    void showsWhyMavenFailed() throws Exception {
+    void failedBuildPrintsMavensErrorLines() throws Exception {
         maven("#!/bin/sh\necho '[INFO] long'; echo '[ERROR] Source.java:[1,1] wrong'; exit 1\n");
         assertEquals(1, build());
         assertTrue(output().contains("failed:\n[ERROR] Source.java:[1,1] wrong\n"), output());

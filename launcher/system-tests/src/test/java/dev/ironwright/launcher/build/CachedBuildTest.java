@@ -47,7 +47,7 @@ class CachedBuildTest {
     }
 
     @Test
-    void aLaterRunRestoresAnUpToDateBuild() throws Exception {
+    void secondCheckoutRestoresTheBuildFromTheCacheWithoutRebuilding() throws Exception {
         var cache = folder.resolve("cache").toString();
         var first = download("first");
         cachedBuild(first, cache);

@@ -64,7 +64,7 @@ class CheckProtocolsTest {
     }
 
     @Test
-    void theSummaryNamesTheExceptionOfAnAction() throws Exception {
+    void summaryNamesTheExceptionThatAnActionThrows() throws Exception {
         var source =
                 Files.readString(TEMPLATE.resolve("Ticket.java"))
                         .replace("return skip(", "throw new IllegalStateException(");

@@ -60,7 +60,7 @@ class PackagesTest {
 
     @Test
     @Timeout(600)
-    void archiveCreatesItsStartUpCachesAfterTheFirstCommand() throws Exception {
+    void installedArchiveCreatesJvmStartupCachesAfterTheFirstCommand() throws Exception {
         var startScript = Path.of(install());
         var environment = new HashMap<String, String>();
         environment.put("IRONWRIGHT_START_CACHE", "");
@@ -77,7 +77,7 @@ class PackagesTest {
     }
 
     @Test
-    void theDebianPackageHasACommandOnThePath() throws Exception {
+    void debianPackageInstallsAWorkingCommandInUsrBin() throws Exception {
         run(installFolder(), Map.of(), "dpkg-deb", "-x", file(".deb"), installFolder().toString());
         var commandOutput = check(installFolder().resolve("usr/bin/ironwright"), NO_JDK);
         assertTrue(
@@ -95,7 +95,7 @@ class PackagesTest {
     }
 
     @Test
-    void theZipRunsOnAJdk() throws Exception {
+    void zipDistributionRunsOnASeparatelyInstalledJdk() throws Exception {
         var jdk = System.getProperty("java.home");
         run(installFolder(), Map.of(), Path.of(jdk, "bin", "jar").toString(), "-xf", file(".zip"));
         var start = installFolder().resolve("ironwright/bin/ironwright");
@@ -149,7 +149,7 @@ class PackagesTest {
     }
 
     @Test
-    void theIncludedCourseIsGradedAndCopied() throws Exception {
+    void installedPackageCanGradeALabAndCopyTheBundledCourse() throws Exception {
         var ironwright = install();
         var solution = ROOT + "/launcher/src/test/resources/course/lock/HandOver.java";
         var output = run(installFolder(), Map.of(), ironwright, "grade", "course/lock", solution);
@@ -160,7 +160,7 @@ class PackagesTest {
     }
 
     @Test
-    void aCheckRunsOnTheSparkInSparkHome() throws Exception {
+    void clusterCheckUsesTheSparkInstallationNamedBySparkHome() throws Exception {
         var spark = Map.of("SPARK_HOME", ROOT + "/explorer/cluster/target/spark");
         var output =
                 run(

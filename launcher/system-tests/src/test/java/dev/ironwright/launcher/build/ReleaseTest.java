@@ -39,7 +39,7 @@ class ReleaseTest {
     @TempDir Path folder;
 
     @Test
-    void theDeployedLibrariesAreComplete() throws Exception {
+    void deployedLibrariesIncludeSourcesJavadocAndTheModulesTheyDependOn() throws Exception {
         var repository = folder.resolve("repository");
         run(
                 checkout(),
@@ -76,7 +76,7 @@ class ReleaseTest {
     }
 
     @Test
-    void recipesReferOnlyToFilesOfTheRelease() throws Exception {
+    void homebrewAndScoopManifestsDownloadOnlyFilesThatTheReleaseContains() throws Exception {
         var checkout = checkout();
         run(checkout, JDK, "git", "init", "-q");
         run(checkout, JDK, "git", "remote", "add", "origin", URL + ".git");

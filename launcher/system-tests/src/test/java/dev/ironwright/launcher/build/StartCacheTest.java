@@ -85,7 +85,7 @@ class StartCacheTest {
     }
 
     @Test
-    void concurrentFirstRunsTrainOnceWithoutWaitingOrChangingTheInstallation() throws Exception {
+    void concurrentFirstRunsBuildTheAotCacheOnceInBackgroundOutsideTheInstallation() throws Exception {
         var installedFiles = filesUnder(installation);
         Files.createFile(folder.resolve("pause"));
         Callable<Optional<Path>> firstRun = () -> cacheUsedBy("check");
@@ -117,7 +117,7 @@ class StartCacheTest {
     }
 
     @Test
-    void failedTrainingIsRepeatedOnlyAfterAnHour() throws Exception {
+    void failedAotCacheCreationIsRetriedOnlyAfterAnHour() throws Exception {
         Files.createFile(folder.resolve("fail"));
         for (int run = 0; run < 2; run++) {
             assertEquals(Optional.empty(), cacheUsedBy("check"));
@@ -132,7 +132,7 @@ class StartCacheTest {
     }
 
     @Test
-    void commandRunsWithoutCacheIfItIsDisabledUnwritableOrConflicting() throws Exception {
+    void commandRunsWithoutAotCacheIfDisabledUnwritableOrJvmOptionsConflict() throws Exception {
         var _ = trainCache();
         var originalEnvironment = Map.copyOf(environment);
         for (var overrides :

@@ -98,7 +98,7 @@ class CourseWindowTest {
 
     @Tag("integration")
     @Test
-    void openedLabFolderStaysOpenForItsScenarioAndGradingCanBeCancelled() throws IOException {
+    void labStaysOpenWhenItsScenarioIsOpenedAndGradingCanBeCancelled() throws IOException {
         var labFolder = folder.resolve("lock");
         COURSE.createWorkingCopy(lesson("lock"), labFolder);
         try (var window = openStartPage(Theme.DARK)) {
@@ -162,7 +162,7 @@ class CourseWindowTest {
 
     @Tag("long")
     @Test
-    void studentImportsTheirModelAndSavesTheScenarioThatIsGraded() throws IOException {
+    void studentCanOpenTheirAssignedModelAndSaveAScenarioThatEarnsFullMarks() throws IOException {
         var modelJar = folder.resolve("anna.jar");
         try (var jarStream = Files.newOutputStream(modelJar)) {
             ModelJar.write(Loader.load("paxos:forgets-vote").sources().files(), jarStream);

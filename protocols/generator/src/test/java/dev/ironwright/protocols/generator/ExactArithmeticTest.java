@@ -75,7 +75,7 @@ class ExactArithmeticTest {
 
     /// Another overload would change the code digest of servers whose model has a narrowing cast.
     @Test
-    void generatedExactClassOmitsCheckerOverloads() throws ReflectiveOperationException {
+    void generatedOverflowHelperOmitsCastOverloadsThatOnlyTheCheckerNeeds() throws ReflectiveOperationException {
         var project = Generator.generate(Models.of("Metering.java", METER));
         var classes = InMemory.compile(project.sources()).classes();
         var exact =

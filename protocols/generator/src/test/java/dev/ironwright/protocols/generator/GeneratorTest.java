@@ -41,7 +41,7 @@ class GeneratorTest {
 
     @Tag("integration")
     @Test
-    void methodNamesInCommentsDoNotGenerateSupportMethods() {
+    void helperMethodsMentionedOnlyInCommentsAreNotGenerated() {
         var comment = "/// The holder hands";
         var misleading = "/// become(x) snapshot() perform(y)";
         var model = Models.text("models/LockService.java").replace(comment, misleading);
@@ -172,7 +172,7 @@ class GeneratorTest {
     }
 
     @Test
-    void readmeOfCheckedProjectReportsBoundsStatesAndCommand() {
+    void generatedReadmeListsTheCheckedBoundsStateCountAndCheckCommand() {
         var project = GeneratedModels.of("LockService");
         assertTrue(GeneratedModels.readme(project).contains("without checking its model"));
         var checked =

@@ -62,7 +62,7 @@ class JavaIdiomsTest {
     }
 
     @Test
-    void initialStateFollowsTheBranchThatTheBoundsSelect() {
+    void generatedCodeMatchesModelWhenInitialStateDependsOnAConditionalInSetup() {
         var model = load(text("setup-methods"));
         assertConforms(model, Map.of("eager", "true", "mode", "SLOW"));
         assertConforms(model, Map.of("mode", "IDLE"));
@@ -76,7 +76,7 @@ class JavaIdiomsTest {
     }
 
     @Test
-    void statementThatFillsInitialStateFromSearchBoundsIsRejectedWithItsLine() {
+    void initialStateThatDependsOnSearchBoundsIsRejectedWithItsLine() {
         var model = text("setup-statements").replace("fill(all, 7)", "fill(all, bounds.stock())");
         assertRejected(model, "Filled.java:39: the initial state of Shop depends on search bounds");
     }

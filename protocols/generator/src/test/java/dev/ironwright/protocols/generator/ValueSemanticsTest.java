@@ -157,7 +157,7 @@ class ValueSemanticsTest {
     }
 
     @Test
-    void codeWhoseResultCannotDependOnIdentityIsUnchanged() {
+    void comparisonsThatCannotDependOnObjectIdentityAreNotRewritten() {
         var text =
                 """
                 import java.util.*;

@@ -69,7 +69,7 @@ class CompilationTest {
     }
 
     @Test
-    void moreThanAHundredErrorsAreReported() {
+    void all150CompileErrorsOfAFileAreReported() {
         var text = "class One {" + "\n    static { missing(); }".repeat(150) + "\n}";
         assertEquals(150, errors(new SourceFile("One.java", text)).size());
     }

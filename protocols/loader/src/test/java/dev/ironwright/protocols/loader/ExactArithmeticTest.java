@@ -139,7 +139,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void rewritingSupportsBranchesOfDifferentModelTypes() throws Exception {
+    void rewrittenCodeRunsWhenConditionalBranchesHaveDifferentModelTypes() throws Exception {
         assertResults(
                 Map.of(
                         "record Yes(int n) {} record No() {} return yes ? new Yes(two + 1) : new"
@@ -169,7 +169,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void rewritingFolderKeepsOriginalOfEachChangedClass(@TempDir Path folder) throws IOException {
+    void rewritingAClassFolderKeepsABackupOfEachChangedClassFile(@TempDir Path folder) throws IOException {
         var type = folder.resolve("Type.class");
         var before = folder.resolve("Type.compiled");
         Files.write(type, compiled(WithAddition.class));

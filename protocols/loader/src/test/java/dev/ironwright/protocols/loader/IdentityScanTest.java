@@ -35,7 +35,7 @@ class IdentityScanTest {
             """;
 
     @Test
-    void onlyComparisonsByValueCauseWarnings() {
+    void equalityOperatorCausesAWarningOnlyWhereItWillCompareObjectsByValue() {
         var source =
                 ModelText.with(
                         "import java.util.*;",
@@ -88,7 +88,7 @@ class IdentityScanTest {
     }
 
     @Test
-    void roleInTheWrongCaseIsRejectedWithItsLine() {
+    void hostIdWithWronglyCapitalizedRoleNameIsRejectedWithItsLine() {
         var source =
                 ModelText.with(
                         "",
@@ -103,7 +103,7 @@ class IdentityScanTest {
     }
 
     @Test
-    void onlyARoleThatResemblesAnotherCausesAWarning() {
+    void unknownRoleNameCausesAWarningOnlyIfItResemblesADeclaredOne() {
         var source =
                 ModelText.with(
                         "",
@@ -118,7 +118,7 @@ class IdentityScanTest {
     }
 
     @Test
-    void sharedEnumIsRejectedAsParameterOfAnActionThatCannotReadIt() {
+    void hostActionWithASharedVariableEnumAsParameterIsRejectedWithARemedy() {
         var error =
                 assertThrows(
                                 MistakeException.class,
@@ -129,7 +129,7 @@ class IdentityScanTest {
     }
 
     @Test
-    void sharedEnumIsAParameterIfItHasADomainOrTheActionReadsTheVariable() {
+    void sharedVariableEnumIsAValidParameterIfItHasADomainOrTheActionReadsIt() {
         assertEquals(1, lamp("Power setting", "HostAction<Node>", "").actions().size());
         assertEquals(
                 2,

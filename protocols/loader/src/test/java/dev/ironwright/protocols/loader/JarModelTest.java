@@ -63,7 +63,7 @@ class JarModelTest {
                     STATIC_MUTABLE  | SEEN.add(host) | static final List<Object> SEEN = com.google.common.collect.Lists.newArrayList();
                     IDENTITY_EQUALS | new Key(1).equals(host) | record Key(int n) { public boolean equals(Object o) { return this == o; } }
                     """)
-    void errorIsFoundInJarWithoutSources(Mistake.Kind kind, String condition, String members)
+    void modellingErrorIsDetectedInAJarWithoutSources(Mistake.Kind kind, String condition, String members)
             throws IOException {
         var jar = jar("lib/toys.jar", model(condition, members));
 
@@ -96,7 +96,7 @@ class JarModelTest {
     }
 
     @Test
-    void impureHelperInAnotherPackageCausesWarningAsWithSources() throws IOException {
+    void impureHelperInAnotherPackageOfAJarCausesAWarning() throws IOException {
         var helper =
                 new SourceFile(
                         "Log.java",
@@ -114,7 +114,7 @@ class JarModelTest {
         "build/libs/model.jar, true",
         "lib/model-0.9.jar, false"
     })
-    void sourceIsUsedOnlyIfItsModuleBuiltTheJar(String jarName, boolean usesSource)
+    void sourceFilesAreAttachedToAJarOnlyIfTheirModuleBuiltIt(String jarName, boolean usesSource)
             throws Exception {
         var source = model("true", "");
         var packageFolder = Files.createDirectories(folder.resolve("model/src/main/java/toys"));

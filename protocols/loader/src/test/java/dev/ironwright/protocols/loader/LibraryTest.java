@@ -17,7 +17,7 @@ class LibraryTest {
     private static final Library.Entry LAMP = Library.builtIn().entry("lamp-post").orElseThrow();
 
     @Test
-    void builtInProtocolsAreFoundAsServices() {
+    void builtInProtocolsAreDiscoveredThroughServiceLoader() {
         assertEquals(
                 List.of("lamp-post"),
                 Library.builtIn().entries().stream().map(Library.Entry::name).toList());

@@ -30,7 +30,7 @@ class MistakeScanTest {
                 "ImpureSteps",
                 "ChangedState"
             })
-    void scanReportsErrorsOnExactlyTheMarkedLines(String name) {
+    void scanReportsErrorsOnExactlyTheLinesMarkedInEachFaultyModel(String name) {
         var file = SourceReader.read(MODELS.resolve("mistaken/" + name + ".java"));
         var actualErrors =
                 ModelText.mistakesIn(file).stream()
@@ -95,7 +95,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void typeInSamePackageShadowsWildcardImport() {
+    void modelClassNamedRandomIsNotMistakenForJavaUtilRandom() {
         var members =
                 """
                 record Roll(Random die) implements Message {
@@ -111,7 +111,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void clockUsedThroughModuleImportIsDetected() {
+    void readingTheSystemClockThroughAModuleImportIsReportedAsImpure() {
         var model =
                 ModelText.with(
                         "import module java.base;", "static final Instant START = Instant.now();");

@@ -39,7 +39,7 @@ class ModelPlaceTest {
     }
 
     @Test
-    void missingModelIsSearchedNextToTraceFile() {
+    void modelFileMissingAtItsRecordedPathIsFoundNextToTheTraceFile() {
         var trace = folder.resolve("bug.itf.json");
         var absolutePath = folder.resolve("Ticket.java").toString();
         assertEquals(absolutePath, ModelPlace.beside(trace, "Ticket.java"));

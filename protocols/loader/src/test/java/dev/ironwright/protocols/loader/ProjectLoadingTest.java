@@ -149,7 +149,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void brokenSiblingFileAndUnrelatedClaimCauseWarnings() throws IOException {
+    void uncompilableSiblingFileAndClaimUnrelatedToTheModelCauseOnlyWarnings() throws IOException {
         var note = source("main", "toys", "Note", "class Note { int x = ; }");
         var claim =
                 source(
@@ -172,7 +172,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void anUnrelatedBrokenFileIsAWarning() throws IOException {
+    void uncompilableFileThatIsUnrelatedToTheModelCausesOnlyAWarning() throws IOException {
         var unrelatedFile =
                 source("main", "toys", "Small", "// Not for Toy.\n" + SMALL.replace("Toy", "Gone"));
         assertEquals(
@@ -196,7 +196,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void portableInstanceIncludesLibraryClasses() throws IOException {
+    void portableCopyOfAModelIncludesClassesFromItsLibraryJars() throws IOException {
         var jar = folder.resolve("rules.jar");
         try (var out = Files.newOutputStream(jar)) {
             ModelJar.write(List.of(new SourceFile("Rules.java", "package core;" + RULES)), out);
@@ -210,7 +210,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void libraryCodeIsScannedOnlyForIgnoredReturnValuesThatHideViolations() throws IOException {
+    void libraryCodeCausesAWarningOnlyForDiscardedResultsThatCouldHideAViolation() throws IOException {
         var library =
                 """
                 package core;

@@ -87,7 +87,7 @@ class SourcesTest {
                     Plain,     '',     'record Plain() {}'
                     Plain,     absent, 'record Plain() {}'
                     """)
-    void errorSiteWithoutLineIsLocatedByMemberName(String type, String member, String expected)
+    void errorWithoutALineNumberIsLocatedInTheSourceByItsMemberName(String type, String member, String expected)
             throws ClassNotFoundException {
         var site = Mistake.Site.of(nested(type), member);
         var text = text(LOADED.sources().locate(site).orElseThrow());
@@ -96,7 +96,7 @@ class SourcesTest {
     }
 
     @Test
-    void errorSiteWithLineIsLocatedAtThatLine() {
+    void errorWithALineNumberIsLocatedAtThatSourceLine() {
         var site = new Mistake.Site("toys.Toy", "setup", 4, Optional.empty(), Optional.empty());
         assertEquals(Optional.of(new Span(TOY, 4, 4)), LOADED.sources().locate(site));
     }

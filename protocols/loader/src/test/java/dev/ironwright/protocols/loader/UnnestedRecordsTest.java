@@ -75,7 +75,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void actionInUnimplementedInterfaceCausesWarning() throws IOException {
+    void actionInAnInterfaceThatTheProtocolDoesNotImplementCausesAWarning() throws IOException {
         var loaded = Loader.load(writeToy("interface Slow {\n" + WAIT + "}\n"));
         var warning = loaded.warnings().getFirst();
         assertTrue(warning.message().contains("action Wait is left out"), warning.message());

@@ -70,7 +70,7 @@ class VariantTest {
     }
 
     @Test
-    void hunksMatchAnyIndentationAndAreReindented() {
+    void patchHunksApplyRegardlessOfIndentationAndAreReindented() {
         assertEquals(
                 """
                 class Toy {

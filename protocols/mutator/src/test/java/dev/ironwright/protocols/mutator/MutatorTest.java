@@ -45,7 +45,7 @@ class MutatorTest {
     }
 
     @Test
-    void updatesOfAQualifiedStateTypeAreMutated() throws IOException {
+    void qualifyingTheStateTypeNameDoesNotChangeTheMutants() throws IOException {
         var text = source("Poll.java").text().replace("(Voter self", "(Poll.Voter self");
         assertTrue(text.contains("Poll.Voter self"));
         var qualified =
@@ -112,7 +112,7 @@ class MutatorTest {
     }
 
     @Test
-    void unchangedFieldYieldsNoUpdateMutant() {
+    void noMutantIsGeneratedForAFieldThatAnUpdateLeavesUnchanged() {
         assertFalse(
                 mutants.stream()
                         .filter(mutant -> mutant.where().equals("Teller.hearing"))
@@ -120,7 +120,7 @@ class MutatorTest {
     }
 
     @Test
-    void singleFieldUpdateYieldsNoDuplicateMutantForItsCall() {
+    void callToAHelperThatUpdatesOneFieldYieldsNoRedundantOmitCallMutant() {
         assertFalse(mutants.stream().anyMatch(m -> m.what().equals("omits the call to `hearing`")));
     }
 
@@ -163,7 +163,7 @@ class MutatorTest {
     }
 
     @Test
-    void hunkAppliedAsVariantReproducesMutant(@TempDir Path folder) throws IOException {
+    void applyingAMutantsDiffAsAVariantFileReproducesItsSource(@TempDir Path folder) throws IOException {
         for (var file : poll.sources().files()) {
             Files.writeString(folder.resolve(file.name()), file.text());
         }

@@ -117,7 +117,7 @@ class DiskJournalTest {
     @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 512})
-    void damageAtAnyOffsetIsRejectedAndLeftInPlace(int length) throws IOException {
+    void journalDamagedAtAnyOffsetFailsRecoveryAndIsLeftUnmodified(int length) throws IOException {
         write(Collections.nCopies(40, "entry").toArray(String[]::new));
         var intact = Files.readAllBytes(journal(1));
         for (int offset = 0; offset + length <= intact.length; offset++) {
@@ -187,7 +187,7 @@ class DiskJournalTest {
     }
 
     @Test
-    void truncationAtAnyLengthIsRejectedAndLeftInPlace() throws IOException {
+    void journalTruncatedToAnyLengthFailsRecoveryAndIsLeftUnmodified() throws IOException {
         write("one", "two");
         var intact = Files.readAllBytes(journal(1));
         for (int length = 0; length < intact.length; length++) {
@@ -207,7 +207,7 @@ class DiskJournalTest {
     }
 
     @Test
-    void ignoresATornCommitMark() throws IOException {
+    void recoverySucceedsDespiteAPartlyWrittenCommitMarkerFile() throws IOException {
         write("one");
         Files.write(folder.resolve(CommitMark.FILE_NAME), new byte[7]);
         assertEquals(List.of("one"), recover());

@@ -116,7 +116,7 @@ class JournalPropertiesTest {
 
     @Tag("integration")
     @Test
-    void oneDamagedFileIsRejectedOrLosesNothing() throws IOException {
+    void journalWithOneDamagedFileIsEitherRejectedOrReplayedCompletely() throws IOException {
         int rejectedCount = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
             var random = Seeds.random(seed);

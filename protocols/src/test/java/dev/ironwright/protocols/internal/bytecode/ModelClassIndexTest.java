@@ -163,7 +163,7 @@ class ModelClassIndexTest {
     }
 
     @Test
-    void onASharedClassPathModelCodeIncludesItsPackageTheSamplesAndUnknownLibraries() {
+    void sharedClassPathTreatsOwnPackageSamplesAndUnknownLibrariesAsModelCode() {
         var shared = new ModelClassIndex(ModelClassIndexTest.class);
         assertTrue(shared.isModelClass(ClassFiles.internalName(StackEffect.class)));
         assertTrue(shared.isModelClass("dev/ironwright/samples/raft/Raft"));
@@ -173,7 +173,7 @@ class ModelClassIndexTest {
     }
 
     @Test
-    void packageIncludesItsSubpackagesUnlessItIsUnnamed() {
+    void isInPackageIncludesSubpackagesExceptForTheUnnamedPackage() {
         assertTrue(ModelClassIndex.isInPackage("shop/cart/Line", "shop"));
         assertFalse(ModelClassIndex.isInPackage("shopping.Line", "shop"));
         assertTrue(ModelClassIndex.isInPackage("Orders$Line", ""));

@@ -172,7 +172,7 @@ class PictureDiagramTest {
     }
 
     @Test
-    void pictureThatThrowsIsReplacedByErrorBox() {
+    void hostPictureWhoseDrawingCodeThrowsIsReplacedByAnErrorBox() {
         var instance = instance(3, "throws");
         var texts = render(diagram(instance, state(instance))).texts.values();
         assertTrue(texts.stream().anyMatch(text -> text.contains("HostPicture threw")));

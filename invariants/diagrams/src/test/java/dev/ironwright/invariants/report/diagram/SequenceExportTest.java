@@ -96,7 +96,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void everyFormatShowsPendingPacketsAndLoops() {
+    void everyExportFormatShowsInFlightPacketsAndTheRepeatingSteps() {
         var sequence = pingPong(3, "Ball").withLoopTo(OptionalInt.of(1));
         var content = VisibleSequence.of(sequence);
         for (var text :

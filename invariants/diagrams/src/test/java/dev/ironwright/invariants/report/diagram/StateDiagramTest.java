@@ -86,7 +86,7 @@ class StateDiagramTest {
     }
 
     @Test
-    void eachLanguageSeparatesTransitionLabelsWithItsOwnLineBreak() {
+    void mermaidAndPlantUmlEachSeparateTransitionLabelsWithTheirOwnLineBreak() {
         var machine = machine(9, 20);
         var mermaid = StateMachineSource.toMermaid(machine);
         assertTrue(mermaid.contains("<br>Action") && !mermaid.contains("\\n"), mermaid);

@@ -12,7 +12,7 @@ class JavaLineWrapperTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"C:\\\\\"", "'\\\\'", "\"a \\\" b\"", "'\"'"})
-    void stringAfterLiteralWithEscapesIsNotSplit(String literal) {
+    void stringLiteralIsNotSplitWhenAnEarlierLiteralContainsEscapes(String literal) {
         var text = '"' + "one, two, ".repeat(9) + '"';
         var lines = JavaLineWrapper.wrapLines("call(%s, %s);".formatted(literal, text)).lines();
         assertEquals(

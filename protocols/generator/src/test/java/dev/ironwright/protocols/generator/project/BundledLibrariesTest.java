@@ -74,7 +74,7 @@ class BundledLibrariesTest {
     }
 
     @Test
-    void versionChangesOnlyWhenBundledLibraryChanges() throws IOException {
+    void bundleVersionChangesOnlyWhenABundledLibraryChanges() throws IOException {
         var before = version();
         jar("lib", "ironwright-samples", "changed");
         assertEquals(before, version());
@@ -90,7 +90,7 @@ class BundledLibrariesTest {
     }
 
     @Test
-    void actualModulesNeedNoTestSupportInANewProject() throws IOException {
+    void librariesBundledIntoANewProjectExcludeTheTestSupportModule() throws IOException {
         var root = Path.of(System.getProperty("tests.root"));
         var modules =
                 Pattern.compile("<module>(.*)</module>")

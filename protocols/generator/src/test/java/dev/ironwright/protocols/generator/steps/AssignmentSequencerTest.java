@@ -17,7 +17,7 @@ class AssignmentSequencerTest {
     }
 
     @Test
-    void cycleThatExcludesTheFirstFieldIsBroken() {
+    void swapOfLaterFieldsUsesATemporaryWhenTheFirstFieldIsNotInvolved() {
         assertEquals(
                 List.of("int nextB = a + c;", "a = a;", "c = b;", "b = nextB;"),
                 AssignmentSequencer.toSequentialStatements(

@@ -44,7 +44,7 @@ class HelloPropertiesTest {
     }
 
     @Test
-    void helloMessageRoundTripsAndADamagedOneIsDecodedOrRejected() throws IOException {
+    void helloMessageRoundTripsAndCorruptedOneDecodesOrThrowsIoException() throws IOException {
         int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);

@@ -12,7 +12,7 @@ final class RequestBatchingTest {
     private final RequestBatching batching = new RequestBatching();
 
     @Test
-    void requestsWaitForTheRoundInFlightUnlessTheyFillABatch() {
+    void newRequestsWaitForThePreviousBatchUnlessTheyFillAWholeBatch() {
         batching.onTurnEnded(false, true, 1);
         batching.onTurnEnded(true, false, 1);
         assertEquals(MAX_DELAY_MILLIS, batching.remainingDelayMillis(1, 1));

@@ -35,7 +35,7 @@ class WirePropertiesTest {
     }
 
     @Test
-    void framesSurviveAnySegmentation() throws PeerRejectedException {
+    void framesAreReassembledWhereverTheByteStreamIsSplit() throws PeerRejectedException {
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var stream = Unpooled.buffer();
@@ -77,7 +77,7 @@ class WirePropertiesTest {
     }
 
     @Test
-    void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws PeerRejectedException {
+    void greetingRoundTripsAndCorruptedOneIsRejectedOrHasValidFields() throws PeerRejectedException {
         int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
@@ -144,7 +144,7 @@ class WirePropertiesTest {
     }
 
     @Test
-    void randomBytesAreDecodedOrRejected() {
+    void decodingRandomBytesEitherSucceedsOrThrowsIoException() {
         int rejectedCount = 0;
         for (int seed = 0; seed < 5 * SEEDS; seed++) {
             var bytes = bytes(Seeds.random(seed), 400);

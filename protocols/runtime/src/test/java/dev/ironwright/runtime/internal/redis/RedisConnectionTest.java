@@ -131,7 +131,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void anUnansweredCommandBlocksThePipelineAndTimesOut() {
+    void unansweredCommandBlocksLaterCommandsUntilATimeoutClosesTheConnection() {
         var channel = open();
         assertEquals("", send(channel, "SET a b\n" + "PING\n".repeat(20_000)));
         assertFalse(channel.config().isAutoRead());
@@ -143,7 +143,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void randomLinesAreConsumedOrRejected() {
+    void randomInputLineIsEitherParsedOrRejectedForUnbalancedQuotes() {
         var random = Seeds.random(1);
         for (int round = 0; round < 5_000; round++) {
             var line = Unpooled.buffer();
