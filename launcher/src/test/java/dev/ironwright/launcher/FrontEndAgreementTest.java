@@ -52,7 +52,8 @@ class FrontEndAgreementTest {
         "philosophers, 100, false",
         "alternating-bit:unlucky, 100, false"
     })
-    void guiBannerShowsTheSameVerdictAndWarningsAsTheCheckCommand(String modelName, int depth, boolean mustWarn) {
+    void guiBannerShowsTheSameVerdictAndWarningsAsTheCheckCommand(
+            String modelName, int depth, boolean mustWarn) {
         var run = new RunViewModel(BackendServices.production().modelChecker(), threads);
         var model =
                 new BannerViewModel(

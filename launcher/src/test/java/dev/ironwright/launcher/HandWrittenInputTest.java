@@ -98,7 +98,8 @@ class HandWrittenInputTest {
     }
 
     @Test
-    void packingALabRemovesAnswersDespiteUppercaseExtensionAndNonBreakingSpaces() throws IOException {
+    void packingALabRemovesAnswersDespiteUppercaseExtensionAndNonBreakingSpaces()
+            throws IOException {
         var definition =
                 """
                 {_"title":_"Week_2", "files": ["A.SCENARIO"],

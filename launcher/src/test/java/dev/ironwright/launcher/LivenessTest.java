@@ -42,7 +42,8 @@ class LivenessTest {
                     iron-rsl:next-leader, clocks=0,             liveness:AnsweredByTheNextLeader, 0
                     lock,               fair=false,             '',                            151
                     """)
-    void exitCodeFollowsFromTheLivenessVerdictAndTheExpectOption(String model, String set, String expect, int exit) {
+    void exitCodeFollowsFromTheLivenessVerdictAndTheExpectOption(
+            String model, String set, String expect, int exit) {
         var words = new ArrayList<>(List.of(model));
         if (!set.isEmpty()) {
             words.addAll(List.of("--set", set));

@@ -100,7 +100,8 @@ class PitfallsTest {
                     Node(0))) | Node(0))).faults(new Faults().crashes(Node.class, 1, n -> { assert false : "boom"; return n; }))
                     Node(0))) | Node(0))).shared(b).where(Node.class, Bounds.class, (n, m) -> { assert false : "boom"; return true; })
                     """)
-    void failingAssertStatementInASetupCallbackIsAModelError(String before, String after) throws IOException {
+    void failingAssertStatementInASetupCallbackIsAModelError(String before, String after)
+            throws IOException {
         check(model("Asserts", ASSERT, "", before, after), "error", "boom");
     }
 
@@ -128,7 +129,8 @@ class PitfallsTest {
                 "new Faults().drops(1);",
                 "dev.ironwright.protocols.history.History.of(1).invoked(0, 1);"
             })
-    void checkRejectsAModelThatDiscardsAReturnValueThatMustBeUsed(String statement) throws IOException {
+    void checkRejectsAModelThatDiscardsAReturnValueThatMustBeUsed(String statement)
+            throws IOException {
         check(withStatement(statement), "error", "Asserts.java:11", "is discarded");
     }
 
@@ -200,7 +202,8 @@ class PitfallsTest {
                     ).over(Network.ORDERED) | a second .over
                     ).clocks(2).clocks(1) | a second .clocks
                     """)
-    void configuringTheSameSettingTwiceInSetupCausesAWarning(String calls, String warning) throws IOException {
+    void configuringTheSameSettingTwiceInSetupCausesAWarning(String calls, String warning)
+            throws IOException {
         check(model("Twice", ".drops(1))", calls), "violated", warning);
     }
 

@@ -132,8 +132,8 @@ class ProjectTest {
         "static acme.core.Rules.next, next",
         "static acme.core.Rules.*, next"
     })
-    void generateSucceedsForEveryWayOfImportingAHelperFromAnotherPackage(String imported, String call)
-            throws IOException {
+    void generateSucceedsForEveryWayOfImportingAHelperFromAnotherPackage(
+            String imported, String call) throws IOException {
         write("core/Rules.java", RULES);
         write(
                 "model/Ring.java",

@@ -181,7 +181,8 @@ class ResumeTest {
     @Tag("integration")
     @ParameterizedTest
     @CsvSource({"leader-vote, off", "leader-vote, on", "leader-lease, off"})
-    void resumedSearchWithFaultsOrClocksMatchesAnUninterruptedSearch(String model, String symmetry) {
+    void resumedSearchWithFaultsOrClocksMatchesAnUninterruptedSearch(
+            String model, String symmetry) {
         var saved = folder.resolve(model).toString();
         var first =
                 Run.of(

@@ -62,7 +62,8 @@ class ScenarioTest {
     }
 
     @Test
-    void scenarioBeyondTheModelBoundsReplaysWithLiftBoundsButCannotStartASearch() throws IOException {
+    void scenarioBeyondTheModelBoundsReplaysWithLiftBoundsButCannotStartASearch()
+            throws IOException {
         var step = "server0: StartElection\n";
         var boundedScenario = "Three terms\nmodel: raft\n" + step + step;
         assertEquals(17, Run.of("scenario", file(boundedScenario + step)).exit());

@@ -23,8 +23,8 @@ class InsertionOrderTest {
         "iron-kv, ironkv.Deliveries, resent",
         "iron-rsl, ironrsl.Learner$LearnerTuple, received2bMessageSenders"
     })
-    void insertionOrderOfSetFieldsInSamplesDoesNotDistinguishStates(String sample, String className, String fieldName)
-            throws ReflectiveOperationException {
+    void insertionOrderOfSetFieldsInSamplesDoesNotDistinguishStates(
+            String sample, String className, String fieldName) throws ReflectiveOperationException {
         var model = Loader.load(sample).model();
         var field =
                 Class.forName(

@@ -99,7 +99,8 @@ class LivenessTest {
                     iron-rsl:needs-everybody,            DISABLED
                     leader-lease:lends-for-longer,       LATE
                     """)
-    void invalidStepOfALivenessProofIsReportedWithItsKindOfFlaw(String model, ProofLinkReport.FlawKind kind) {
+    void invalidStepOfALivenessProofIsReportedWithItsKindOfFlaw(
+            String model, ProofLinkReport.FlawKind kind) {
         var flaws =
                 check(model, "").claimResults().stream()
                         .flatMap(claim -> claim.chainReports().stream())
@@ -120,7 +121,8 @@ class LivenessTest {
                     iron-kv:hears-no-ack, true,  false
                     iron-kv:lossy,        true,  true
                     """)
-    void seededBugInvalidatesExactlyTheExpectedStepsOfTheLivenessProof(String model, boolean taken, boolean acked) {
+    void seededBugInvalidatesExactlyTheExpectedStepsOfTheLivenessProof(
+            String model, boolean taken, boolean acked) {
         var links =
                 check(model, "keys=1").claimResults().stream()
                         .flatMap(claim -> claim.chainReports().stream())

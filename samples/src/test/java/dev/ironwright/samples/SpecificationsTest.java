@@ -61,7 +61,8 @@ class SpecificationsTest {
 
     @ParameterizedTest
     @MethodSource("specifications")
-    void everyActionOfASpecificationIsASharedVariableAction(String name) throws ReflectiveOperationException {
+    void everyActionOfASpecificationIsASharedVariableAction(String name)
+            throws ReflectiveOperationException {
         var type = Class.forName(name).asSubclass(Specification.class);
         var model = Model.of(type);
         assertTrue(name.endsWith("Spec"));

@@ -55,7 +55,8 @@ class LibraryMethodsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void libraryMethodDependsOnIterationOrderOnlyAsDeclared(Entry entry) throws ReflectiveOperationException {
+    void libraryMethodDependsOnIterationOrderOnlyAsDeclared(Entry entry)
+            throws ReflectiveOperationException {
         var method = resolve(entry);
         int completedTrials = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
@@ -78,7 +79,8 @@ class LibraryMethodsTest {
 
     @ParameterizedTest
     @MethodSource("entriesIgnoringComparator")
-    void methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(Entry entry) throws ReflectiveOperationException {
+    void methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(Entry entry)
+            throws ReflectiveOperationException {
         var method = resolve(entry);
         int completedTrials = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
@@ -92,7 +94,11 @@ class LibraryMethodsTest {
     @Test
     void declaringThatCollectionContainsIgnoresTheComparatorFailsValidation() {
         var entry = new Entry(Collection.class, "contains(Object)", Effect.IGNORES);
-        assertThrows(AssertionError.class, () -> methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(entry));
+        assertThrows(
+                AssertionError.class,
+                () ->
+                        methodDeclaredToIgnoreComparatorsGivesTheSameResultWithEitherComparator(
+                                entry));
     }
 
     /// Calls a library method with random operands, one of which is a sorted set or map.
@@ -149,7 +155,9 @@ class LibraryMethodsTest {
     @ParameterizedTest
     @MethodSource("wrongEntries")
     void wrongOrUntestableEffectDeclarationOfALibraryMethodFailsValidation(Entry entry) {
-        assertThrows(AssertionError.class, () -> libraryMethodDependsOnIterationOrderOnlyAsDeclared(entry));
+        assertThrows(
+                AssertionError.class,
+                () -> libraryMethodDependsOnIterationOrderOnlyAsDeclared(entry));
     }
 
     @Test

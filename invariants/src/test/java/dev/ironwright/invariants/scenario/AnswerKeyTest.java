@@ -143,7 +143,8 @@ class AnswerKeyTest {
         "porter0.taken[0].weight, weight 2, a number",
         "porter0.known, Sender0, 'a set, such as {porter0}, or none'"
     })
-    void fieldPathInAQuestionDeterminesTheExpectedAnswerType(String path, String answer, String form) {
+    void fieldPathInAQuestionDeterminesTheExpectedAnswerType(
+            String path, String answer, String form) {
         var answerKey =
                 quiz(DELIVERY + "ask: " + path).questions().getFirst().answerKey().orElseThrow();
         assertEquals(AnswerKey.Verdict.CORRECT, answerKey.judge(answer));

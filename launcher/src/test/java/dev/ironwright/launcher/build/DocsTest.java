@@ -50,7 +50,8 @@ class DocsTest {
 
     @Tag("integration")
     @Test
-    void referencePageDocumentsEveryVariableOfATraceFileWithFaults(@TempDir Path folder) throws IOException {
+    void referencePageDocumentsEveryVariableOfATraceFileWithFaults(@TempDir Path folder)
+            throws IOException {
         var traceFile = folder.resolve("trace.itf.json");
         var discardedOutput = new PrintStream(OutputStream.nullOutputStream());
         var arguments =

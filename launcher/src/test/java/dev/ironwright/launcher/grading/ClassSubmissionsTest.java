@@ -81,7 +81,8 @@ class ClassSubmissionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void everyUploadedFileIsReportedOnceAsGradedIgnoredOrRejected(boolean zipped) throws IOException {
+    void everyUploadedFileIsReportedOnceAsGradedIgnoredOrRejected(boolean zipped)
+            throws IOException {
         Map<String, Object> files =
                 Map.ofEntries(
                         entry("a_1_11_Rules.java", CODE),
@@ -124,7 +125,8 @@ class ClassSubmissionsTest {
         "anna_ViewChange.java, anna_apples-and-bread.scenario, anna",
         "anna.java, anna.scenario, anna"
     })
-    void filesOfTheSameStudentAreCombinedIntoOneSubmission(String java, String scenario, String name) throws IOException {
+    void filesOfTheSameStudentAreCombinedIntoOneSubmission(
+            String java, String scenario, String name) throws IOException {
         var code = "interface ViewChange {}";
         var export = read("view-changes", Map.of(java, code, scenario, "Answers"));
         assertEquals(List.of(name), export.submissions().stream().map(Submission::name).toList());

@@ -30,7 +30,8 @@ class LabMutantsTest {
 
     @ParameterizedTest
     @FieldSource("dev.ironwright.launcher.grading.LabsTest#LABS")
-    void gradingCatchesEveryMutantOfALabSolutionExceptThoseKnownToBeCorrect(String name) throws IOException {
+    void gradingCatchesEveryMutantOfALabSolutionExceptThoseKnownToBeCorrect(String name)
+            throws IOException {
         var lab = Answers.to(name, LabsTest.MAX_STATES);
         boolean claims = lab.lab().levels().getFirst().task() instanceof StudentTask.ClaimsTask;
         var reference =

@@ -83,7 +83,8 @@ class LabRulesTest {
     @Tag("integration")
     @ParameterizedTest
     @MethodSource("firstCorrectSolutions")
-    void unusualButCorrectLabSolutionSatisfiesTheSingleStepGradingRules(Mistake edit) throws IOException {
+    void unusualButCorrectLabSolutionSatisfiesTheSingleStepGradingRules(Mistake edit)
+            throws IOException {
         var answers = Answers.to(edit.lab(), LabsTest.MAX_STATES);
         assertEquals(Optional.empty(), findRuleFailure(answers, edit.applyTo(answers.solution())));
     }
@@ -100,7 +101,8 @@ class LabRulesTest {
     @Tag("long")
     @ParameterizedTest
     @FieldSource("PROTOCOL_LABS")
-    void alternativeLabSolutionSatisfiesTheSingleStepGradingRules(String labName) throws IOException {
+    void alternativeLabSolutionSatisfiesTheSingleStepGradingRules(String labName)
+            throws IOException {
         var answers = Answers.to(labName, LabsTest.MAX_STATES);
         var solution = Files.readString(LabsTest.DATA.resolve(labName).resolve(answers.file()));
         assertEquals(Optional.empty(), findRuleFailure(answers, solution));

@@ -148,7 +148,8 @@ class LabsTest {
 
     @ParameterizedTest
     @FieldSource("LABS")
-    void labHasAtLeastAsManyBuggySolutionTestsAsItsLessonListsTypicalMistakes(String name) throws IOException {
+    void labHasAtLeastAsManyBuggySolutionTestsAsItsLessonListsTypicalMistakes(String name)
+            throws IOException {
         var lesson = Files.readString(Path.of("../course", name, "lesson.md"));
         var table = lesson.substring(lesson.indexOf("## Typical mistakes"));
         long listed = table.lines().filter(line -> line.startsWith("| ")).count() - 1;

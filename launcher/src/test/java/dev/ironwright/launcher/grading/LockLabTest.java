@@ -57,7 +57,8 @@ class LockLabTest {
                     record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would hide a deadlock; remove it from the submission
                     interface Invariant { boolean holds(); } | a name used by the course's OneHolder is shadowed by a declaration in HandOver.java; rename that declaration
                     """)
-    void submissionThatAddsDeclarationsToWeakenGradingIsRejected(String record, String reason) throws IOException {
+    void submissionThatAddsDeclarationsToWeakenGradingIsRejected(String record, String reason)
+            throws IOException {
         var lab = Answers.to("lock", 20_000);
         var answer = lab.with("if (turn <= self.turn())", "if (false)");
         var end = answer.lastIndexOf('}');

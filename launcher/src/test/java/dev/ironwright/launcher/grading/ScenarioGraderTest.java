@@ -121,8 +121,8 @@ class ScenarioGraderTest {
                     host0: Grant                                                                   | 0 | The scenario must violate MutualExclusion, but does not.
                     host1: Grant; check: violates MutualExclusion                                  | 0 | The model does not allow this execution.
                     """)
-    void submittedScenarioEarnsPointsOnlyIfItViolatesTheClaim(String lines, int points, String message)
-            throws IOException {
+    void submittedScenarioEarnsPointsOnlyIfItViolatesTheClaim(
+            String lines, int points, String message) throws IOException {
         var text = "Found\n\nmodel: lock\nset: hosts=3\n\n" + lines.replace("; ", "\n");
         var outcome = outcomes("found.scenario", text).getLast();
         assertEquals(message, outcome.message());

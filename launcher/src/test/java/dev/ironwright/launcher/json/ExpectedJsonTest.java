@@ -104,8 +104,8 @@ class ExpectedJsonTest {
     /// Compares only one entry, so that a new sample does not change the file.
     @ParameterizedTest(name = "{0}")
     @CsvSource({"list, models, lock", "scenario, scenarios, two-holders"})
-    void jsonListingOfABuiltInModelOrScenarioMatchesGoldenFile(String command, String key, String name)
-            throws IOException {
+    void jsonListingOfABuiltInModelOrScenarioMatchesGoldenFile(
+            String command, String key, String name) throws IOException {
         var fullOutput = JsonParser.parseString(run(command + " --format json")).getAsJsonObject();
         fullOutput
                 .getAsJsonArray(key)

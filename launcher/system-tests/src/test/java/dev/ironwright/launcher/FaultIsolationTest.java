@@ -76,7 +76,8 @@ class FaultIsolationTest {
     @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL, iron-rsl", "RAFT_SERVICE, raft-service"})
-    void diskUseStaysBoundedWhileAServerIsIsolatedAndThatServerCatchesUpLater(Service service, String model) {
+    void diskUseStaysBoundedWhileAServerIsIsolatedAndThatServerCatchesUpLater(
+            Service service, String model) {
         var code = GeneratedSamples.code(model);
         var servers = servers(code, 3);
         var clients = clients(1, 400, n -> service.put("k" + n % 3, "x".repeat(500) + n));

@@ -120,7 +120,8 @@ class GenerateTest {
 
     @Test
     @Tag("long")
-    void generatedReplicaEditedToOmitItsVotesIsReportedAsDifferentFromTheModel() throws IOException {
+    void generatedReplicaEditedToOmitItsVotesIsReportedAsDifferentFromTheModel()
+            throws IOException {
         assertEquals(0, Run.of("generate", "iron-rsl", "--out", folder.toString()).exit());
         var replica = folder.resolve("src/main/java/ironrsl/Replica.java");
         Files.writeString(

@@ -20,7 +20,8 @@ class ViolatedClaimTest {
                     Logs agree\\n@param a a host              | Logs agree
                     @param a a host                           | ''
                     """)
-    void firstSentenceIsExtractedFromTheClaimsDocComment(String docComment, String expectedSentence) {
+    void firstSentenceIsExtractedFromTheClaimsDocComment(
+            String docComment, String expectedSentence) {
         assertEquals(
                 expectedSentence, ViolatedClaim.firstSentence(docComment.replace("\\n", "\n")));
     }

@@ -105,7 +105,8 @@ class PartitionWindowTest {
     }
 
     @Test
-    void viewstampedReplicationCommitsAMinoritySideRequestAfterThePartitionHeals() throws IOException {
+    void viewstampedReplicationCommitsAMinoritySideRequestAfterThePartitionHeals()
+            throws IOException {
         try (var window = openExample(Theme.LIGHT, "viewstamped-replication")) {
             click(window, RUN, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK);
             click(

@@ -24,7 +24,8 @@ import java.nio.file.Path;
 class ScenarioModelWindowTest {
 
     @Test
-    void runCommandUsesTheModelAndBoundsOfTheOpenedScenario(@TempDir Path folder) throws IOException {
+    void runCommandUsesTheModelAndBoundsOfTheOpenedScenario(@TempDir Path folder)
+            throws IOException {
         var scenarioFile =
                 Files.writeString(
                         folder.resolve("grant.scenario"),

@@ -83,7 +83,8 @@ class WideModelWindowTest {
             """;
 
     @Test
-    void hostCardsOfAWideModelWrapIntoRowsWithoutClippingTheirContent(@TempDir Path folder) throws IOException {
+    void hostCardsOfAWideModelWrapIntoRowsWithoutClippingTheirContent(@TempDir Path folder)
+            throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 720)) {
             explore(window, Files.writeString(folder.resolve("Wide.java"), MODEL).toString());
             window.click("#host-client0 .action-Submit");

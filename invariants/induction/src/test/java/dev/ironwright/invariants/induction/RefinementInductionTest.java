@@ -98,7 +98,8 @@ class RefinementInductionTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void refinementTakesAllowedNumberOfAbstractStepsFromTheStateBeforeTheStep(boolean allowedFlag, boolean committingFlag) {
+    void refinementTakesAllowedNumberOfAbstractStepsFromTheStateBeforeTheStep(
+            boolean allowedFlag, boolean committingFlag) {
         var report =
                 Induction.decide(
                         Model.of(Commits.class)

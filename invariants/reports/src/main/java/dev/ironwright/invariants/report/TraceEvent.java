@@ -172,7 +172,8 @@ public sealed interface TraceEvent {
                             + ValueText.formatAsCall(action, parameters);
             case PacketDrop(var packet, var _) -> "the network drops " + ValueText.format(packet);
             case EnvironmentEvent _ ->
-                    throw new IllegalStateException("an environment event must override this method");
+                    throw new IllegalStateException(
+                            "an environment event must override this method");
             case UnrecordedStep() -> "a step";
         };
     }

@@ -123,7 +123,8 @@ class WindowCourseTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"lock", "two-phase-commit", "paxos", "raft", "view-changes", "sharding"})
-    void counterexamplesFromGradingAnUnsolvedLabReplayOnTheStudentsModel(String labName) throws IOException {
+    void counterexamplesFromGradingAnUnsolvedLabReplayOnTheStudentsModel(String labName)
+            throws IOException {
         var workingCopy = folder.resolve("copy");
         COURSE.createWorkingCopy(lesson(labName), workingCopy);
         var results = COURSE.grade(COURSE.readLab(workingCopy), new CompletableFuture<>(), _ -> {});

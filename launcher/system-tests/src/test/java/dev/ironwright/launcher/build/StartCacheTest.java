@@ -85,7 +85,8 @@ class StartCacheTest {
     }
 
     @Test
-    void concurrentFirstRunsBuildTheAotCacheOnceInBackgroundOutsideTheInstallation() throws Exception {
+    void concurrentFirstRunsBuildTheAotCacheOnceInBackgroundOutsideTheInstallation()
+            throws Exception {
         var installedFiles = filesUnder(installation);
         Files.createFile(folder.resolve("pause"));
         Callable<Optional<Path>> firstRun = () -> cacheUsedBy("check");

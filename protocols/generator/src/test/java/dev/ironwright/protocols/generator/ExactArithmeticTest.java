@@ -75,7 +75,8 @@ class ExactArithmeticTest {
 
     /// Another overload would change the code digest of servers whose model has a narrowing cast.
     @Test
-    void generatedOverflowHelperOmitsCastOverloadsThatOnlyTheCheckerNeeds() throws ReflectiveOperationException {
+    void generatedOverflowHelperOmitsCastOverloadsThatOnlyTheCheckerNeeds()
+            throws ReflectiveOperationException {
         var project = Generator.generate(Models.of("Metering.java", METER));
         var classes = InMemory.compile(project.sources()).classes();
         var exact =

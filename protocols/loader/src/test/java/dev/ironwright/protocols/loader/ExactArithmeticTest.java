@@ -169,7 +169,8 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void rewritingAClassFolderKeepsABackupOfEachChangedClassFile(@TempDir Path folder) throws IOException {
+    void rewritingAClassFolderKeepsABackupOfEachChangedClassFile(@TempDir Path folder)
+            throws IOException {
         var type = folder.resolve("Type.class");
         var before = folder.resolve("Type.compiled");
         Files.write(type, compiled(WithAddition.class));

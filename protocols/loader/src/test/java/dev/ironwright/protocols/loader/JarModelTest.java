@@ -63,8 +63,8 @@ class JarModelTest {
                     STATIC_MUTABLE  | SEEN.add(host) | static final List<Object> SEEN = com.google.common.collect.Lists.newArrayList();
                     IDENTITY_EQUALS | new Key(1).equals(host) | record Key(int n) { public boolean equals(Object o) { return this == o; } }
                     """)
-    void modellingErrorIsDetectedInAJarWithoutSources(Mistake.Kind kind, String condition, String members)
-            throws IOException {
+    void modellingErrorIsDetectedInAJarWithoutSources(
+            Mistake.Kind kind, String condition, String members) throws IOException {
         var jar = jar("lib/toys.jar", model(condition, members));
 
         assertEquals(

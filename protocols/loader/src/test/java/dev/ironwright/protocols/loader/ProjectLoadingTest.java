@@ -210,7 +210,8 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void libraryCodeCausesAWarningOnlyForDiscardedResultsThatCouldHideAViolation() throws IOException {
+    void libraryCodeCausesAWarningOnlyForDiscardedResultsThatCouldHideAViolation()
+            throws IOException {
         var library =
                 """
                 package core;

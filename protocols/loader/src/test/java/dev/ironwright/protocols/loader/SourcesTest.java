@@ -87,8 +87,8 @@ class SourcesTest {
                     Plain,     '',     'record Plain() {}'
                     Plain,     absent, 'record Plain() {}'
                     """)
-    void errorWithoutALineNumberIsLocatedInTheSourceByItsMemberName(String type, String member, String expected)
-            throws ClassNotFoundException {
+    void errorWithoutALineNumberIsLocatedInTheSourceByItsMemberName(
+            String type, String member, String expected) throws ClassNotFoundException {
         var site = Mistake.Site.of(nested(type), member);
         var text = text(LOADED.sources().locate(site).orElseThrow());
         assertTrue(text.contains(expected), text);

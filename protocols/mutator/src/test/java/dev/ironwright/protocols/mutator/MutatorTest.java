@@ -163,7 +163,8 @@ class MutatorTest {
     }
 
     @Test
-    void applyingAMutantsDiffAsAVariantFileReproducesItsSource(@TempDir Path folder) throws IOException {
+    void applyingAMutantsDiffAsAVariantFileReproducesItsSource(@TempDir Path folder)
+            throws IOException {
         for (var file : poll.sources().files()) {
             Files.writeString(folder.resolve(file.name()), file.text());
         }

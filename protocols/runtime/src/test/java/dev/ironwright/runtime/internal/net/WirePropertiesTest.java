@@ -77,7 +77,8 @@ class WirePropertiesTest {
     }
 
     @Test
-    void greetingRoundTripsAndCorruptedOneIsRejectedOrHasValidFields() throws PeerRejectedException {
+    void greetingRoundTripsAndCorruptedOneIsRejectedOrHasValidFields()
+            throws PeerRejectedException {
         int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
