@@ -1,7 +1,9 @@
 package dev.ironwright.protocols;
 
 /// A safety claim that must hold in every reachable state, for every combination of its
-/// component values. This example quantifies over all pairs of hosts:
+/// component values.
+///
+/// This example quantifies over all pairs of hosts:
 ///
 /// ```java
 /// record OneTicket(At<Host> a, At<Host> b) implements Invariant {

@@ -17,7 +17,7 @@ final class MainMenu extends MenuBar {
 
     private final List<Command> menuCommands = new ArrayList<>();
 
-    MainMenu(WorkbenchCommands commands) {
+    MainMenu(WorkbenchCommands commands, EditCommands editCommands) {
         setUseSystemMenuBar(true);
         setMinWidth(USE_PREF_SIZE);
         var fileCommands = commands.fileCommands();
@@ -35,7 +35,7 @@ final class MainMenu extends MenuBar {
                         List.of(fileCommands.saveTrace(), fileCommands.compareWithStoredTrace()),
                         List.of(modelCommands.generateCode()),
                         List.of(viewCommands.closeWindow())));
-        addMenu("_Edit", List.of(viewCommands.editCommands(), viewCommands.findCommands()));
+        addEditMenu(editCommands, viewCommands);
         addMenu(
                 "_View",
                 List.of(
@@ -73,6 +73,13 @@ final class MainMenu extends MenuBar {
         addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());
         addSubmenu("Events", commands.navigationCommands().faultCommands().storyCommands());
         addMenu("_Help", List.of(List.of(modelCommands.openManual())));
+    }
+
+    private void addEditMenu(EditCommands editCommands, ViewCommands viewCommands) {
+        var sections = new ArrayList<>(editCommands.editorSections(viewCommands.editCommands()));
+        sections.add(List.of(editCommands.createEditStepCommand()));
+        sections.add(viewCommands.findCommands());
+        addMenu("_Edit", sections);
     }
 
     /// Registers all shortcuts, including the alternatives that the menus do not show.

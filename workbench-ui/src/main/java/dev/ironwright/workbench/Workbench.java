@@ -74,12 +74,13 @@ public final class Workbench implements ViewCommands.WindowActions {
                         WorkbenchCommands.PageCommands.of(viewModel),
                         WorkbenchCommands.NavigationCommands.of(viewModel),
                         ViewCommands.of(this, appearance));
-        mainMenu = new MainMenu(commands);
         sourceView =
                 new SourceView(
                         viewModel.source(),
                         commands.fileCommands().saveCopy()::run,
-                        () -> viewModel.saveActions().saveEditorVersion(choosers));
+                        () -> viewModel.saveActions().saveEditorVersion(choosers),
+                        viewModel.notices()::showInformation);
+        mainMenu = createMenus();
         libraryView =
                 new LibraryView(
                         viewModel.library(),
@@ -124,6 +125,14 @@ public final class Workbench implements ViewCommands.WindowActions {
                         event.consume();
                     }
                 });
+    }
+
+    /// Creates the editor's context menu and the menu bar, and returns the latter.
+    private MainMenu createMenus() {
+        var editCommands = new EditCommands(viewModel, sourceView, root);
+        sourceView.setContextCommands(
+                editCommands.editorSections(commands.viewCommands().editCommands()));
+        return new MainMenu(commands, editCommands);
     }
 
     public Parent root() {

@@ -256,8 +256,6 @@ record WorkbenchCommands(
     record NavigationCommands(
             Command exploreFromHere,
             Command searchFromHere,
-            Command undo,
-            Command redo,
             Command stepBack,
             Command stepForward,
             Command restart,
@@ -283,18 +281,6 @@ record WorkbenchCommands(
                             List.of("Shortcut+F5"),
                             hasSelectedState,
                             workbench.runActions()::searchFromHere),
-                    new Command(
-                            "Undo in Explore",
-                            Feather.CORNER_UP_LEFT,
-                            List.of("Shortcut+Z"),
-                            isOnExplorePage,
-                            exploreViewModel::undo),
-                    new Command(
-                            "Redo in Explore",
-                            Feather.CORNER_UP_RIGHT,
-                            List.of("Shortcut+Shift+Z", "Shortcut+Y"),
-                            isOnExplorePage,
-                            exploreViewModel::redo),
                     new Command(
                             "Step back",
                             Feather.CHEVRON_LEFT,
@@ -367,14 +353,7 @@ record WorkbenchCommands(
 
         List<Command> allCommands() {
             return List.of(
-                    exploreFromHere,
-                    searchFromHere,
-                    undo,
-                    redo,
-                    stepBack,
-                    stepForward,
-                    restart,
-                    randomStep);
+                    exploreFromHere, searchFromHere, stepBack, stepForward, restart, randomStep);
         }
     }
 }

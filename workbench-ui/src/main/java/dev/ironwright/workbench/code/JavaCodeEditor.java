@@ -3,7 +3,11 @@ package dev.ironwright.workbench.code;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
 
@@ -16,7 +20,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// A Java editor with line numbers, syntax highlighting and error markers.
@@ -47,6 +53,31 @@ public final class JavaCodeEditor extends StackPane {
     /// The editor itself, for its text, caret and undo history.
     public CodeArea codeArea() {
         return codeArea;
+    }
+
+    /// Sets the context menu, which is created on first use. A right click outside the selection
+    /// moves the caret first.
+    public void setContextMenu(Supplier<ContextMenu> menu) {
+        codeArea.addEventFilter(
+                MouseEvent.MOUSE_PRESSED,
+                event -> {
+                    if (event.getButton() == MouseButton.SECONDARY) {
+                        int offset = codeArea.hit(event.getX(), event.getY()).getInsertionIndex();
+                        var selection = codeArea.getSelection();
+                        if (offset < selection.getStart() || offset > selection.getEnd()) {
+                            codeArea.moveTo(offset);
+                        }
+                        codeArea.requestFocus();
+                    }
+                });
+        codeArea.addEventFilter(
+                ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> codeArea.setContextMenu(menu.get()));
+    }
+
+    /// Returns the current offset of a marked location.
+    public Optional<Integer> offsetOfMark(Location location) {
+        return Optional.ofNullable(marks.get(location))
+                .map(mark -> Math.min(mark.start(), codeArea.getLength()));
     }
 
     /// Replaces the text, and clears the undo history.

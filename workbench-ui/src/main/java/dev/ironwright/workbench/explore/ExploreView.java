@@ -236,13 +236,11 @@ public final class ExploreView extends StackPane {
                             codeDiagramVisible.subscribe((_, isActive) ->
                                     detailsSplit.setDividerPositions(isActive ? 0.75 : 0.6));
                             return new SplitPane(
-                                    new StepCodeView(
-                                            "Model",
+                                    StepCodeView.ofModel(
                                             viewModel
                                                     .inspection()
                                                     .codeViewModel()
-                                                    .modelCodeLocationProperty(),
-                                            50),
+                                                    .modelCodeLocationProperty()),
                                     new StepCodeView(
                                             "Generated code",
                                             viewModel

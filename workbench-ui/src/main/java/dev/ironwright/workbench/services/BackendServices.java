@@ -40,6 +40,11 @@ public record BackendServices(
         /// @throws dev.ironwright.protocols.loader.LoadException if it cannot be loaded
         Loaded open(String modelNameOrPath);
 
+        /// Returns the libraries with which the named model is loaded.
+        default List<Path> classPathOf(String modelNameOrPath) {
+            return List.of();
+        }
+
         /// Opens the model of a stored trace, which names the libraries that it needs.
         default Loaded open(String modelNameOrPath, List<Path> libraryPaths) {
             return open(modelNameOrPath);

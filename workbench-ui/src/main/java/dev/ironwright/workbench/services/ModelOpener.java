@@ -21,8 +21,12 @@ final class ModelOpener implements BackendServices.ModelLoader {
 
     @Override
     public Loaded open(String modelNameOrPath) {
-        return Loader.load(
-                modelNameOrPath, traceClassPathsByModel.getOrDefault(modelNameOrPath, classPath));
+        return Loader.load(modelNameOrPath, classPathOf(modelNameOrPath));
+    }
+
+    @Override
+    public List<Path> classPathOf(String modelNameOrPath) {
+        return traceClassPathsByModel.getOrDefault(modelNameOrPath, classPath);
     }
 
     @Override

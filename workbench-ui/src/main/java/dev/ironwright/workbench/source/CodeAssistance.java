@@ -1,29 +1,34 @@
 package dev.ironwright.workbench.source;
 
 import dev.ironwright.protocols.loader.Completion;
+import dev.ironwright.protocols.loader.EditedSources;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Renaming;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Provides code completion and renaming across the open files and the model's other sources.
+/// Provides error checking, completion and renaming across the open files and the model's other
+/// sources.
 final class CodeAssistance {
 
     private final OpenFiles openFileSet;
     private final Threads threads;
     private final BackgroundJob<Void> completionJob;
+    private final BackgroundJob<Void> errorCheckJob;
     private Optional<Loaded> lastCompiledModel = Optional.empty();
 
     CodeAssistance(OpenFiles openFileSet, Threads threads) {
         this.openFileSet = openFileSet;
         this.threads = threads;
         completionJob = new BackgroundJob<>(threads);
+        errorCheckJob = new BackgroundJob<>(threads);
     }
 
     void setCompiledModel(Loaded loadedModel) {
@@ -33,6 +38,25 @@ final class CodeAssistance {
     /// Discards the compiled model when another one is opened.
     void reset() {
         lastCompiledModel = Optional.empty();
+    }
+
+    /// Compiles the editor's text without saving it. The result is discarded if the text changes
+    /// in the meantime.
+    void requestDiagnostics(List<Path> classPath, Consumer<List<SourceDiagnostic>> onDiagnostics) {
+        var sources = editedSourceFiles();
+        errorCheckJob.start(
+                () -> SourceDiagnostic.allOf(EditedSources.compile(sources, classPath)),
+                diagnostics -> {
+                    if (sources.equals(editedSourceFiles())) {
+                        onDiagnostics.accept(diagnostics);
+                    }
+                },
+                // The compiler may fail on incomplete code. Saving reports a failure that persists.
+                _ -> {});
+    }
+
+    void cancelDiagnostics() {
+        errorCheckJob.discardRun();
     }
 
     /// Computes the completions at the caret.
@@ -98,10 +122,12 @@ final class CodeAssistance {
                 lastCompiledModel.stream()
                         .flatMap(it -> it.sources().files().stream())
                         .filter(it -> !openFileNames.contains(it.name()));
-        return Stream.concat(
-                        openFiles.stream()
-                                .map(it -> new SourceFile(it.name(), it.textProperty().get())),
-                        unopenedFiles)
+        return Stream.concat(editedSourceFiles().stream(), unopenedFiles).toList();
+    }
+
+    private List<SourceFile> editedSourceFiles() {
+        return openFileSet.filesProperty().get().stream()
+                .map(it -> new SourceFile(it.name(), it.textProperty().get()))
                 .toList();
     }
 }

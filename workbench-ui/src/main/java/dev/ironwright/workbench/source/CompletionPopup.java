@@ -2,6 +2,7 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.protocols.loader.Completion;
 import dev.ironwright.protocols.loader.Completion.Call;
+import dev.ironwright.workbench.code.ImportInsertion;
 import dev.ironwright.workbench.controls.Panes;
 
 import javafx.application.Platform;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /// The code completion popup, with the selected proposal's documentation. The editor keeps the
 /// keyboard focus while it is open.
@@ -142,6 +144,65 @@ final class CompletionPopup extends VBox {
                         });
     }
 
+    /// Imports the class whose name is at an offset. Lists the candidates if there are several.
+    ///
+    /// @param onNotFound receives the explanation if there is none
+    void importClassAt(CodeArea editor, OpenFile file, int offset, Consumer<String> onNotFound) {
+        var text = editor.getText();
+        int nameStart = wordStart(text, offset);
+        int nameEnd = wordEnd(text, offset);
+        var className = text.substring(nameStart, nameEnd);
+        viewModel
+                .codeAssistance()
+                .requestCompletions(
+                        file,
+                        nameEnd,
+                        completions -> {
+                            if (!editor.getText().equals(text)) {
+                                return;
+                            }
+                            var candidates =
+                                    completions.stream()
+                                            .filter(it ->
+                                                    it.name().equals(className)
+                                                            && !it.requiredImport().isEmpty())
+                                            .toList();
+                            if (candidates.isEmpty()) {
+                                onNotFound.accept(
+                                        className.isEmpty()
+                                                ? "Put the caret on the name of the class to"
+                                                        + " import."
+                                                : "There is no class named %s that needs an import."
+                                                        .formatted(className));
+                            } else if (candidates.size() == 1) {
+                                var insertion =
+                                        ImportInsertion.of(
+                                                text, candidates.getFirst().requiredImport());
+                                int caretOffset = editor.getCaretPosition();
+                                editor.insertText(insertion.offset(), insertion.text());
+                                editor.moveTo(
+                                        caretOffset < insertion.offset()
+                                                ? caretOffset
+                                                : caretOffset + insertion.text().length());
+                            } else {
+                                editor.moveTo(nameEnd);
+                                activeEditor = editor;
+                                proposals = candidates;
+                                prefixStartOffset = nameStart;
+                                filterByPrefix(nameEnd);
+                            }
+                        });
+    }
+
+    private static int wordEnd(String text, int caretOffset) {
+        int endOffset = caretOffset;
+        while (endOffset < text.length()
+                && Character.isJavaIdentifierPart(text.charAt(endOffset))) {
+            endOffset++;
+        }
+        return endOffset;
+    }
+
     private static int wordStart(String text, int caretOffset) {
         int startOffset = Math.min(caretOffset, text.length());
         while (startOffset > 0 && Character.isJavaIdentifierPart(text.charAt(startOffset - 1))) {
@@ -171,7 +232,16 @@ final class CompletionPopup extends VBox {
         Panes.setShown(
                 documentationLabel, matchingProposals.stream().anyMatch(it -> !it.doc().isEmpty()));
         setVisible(!matchingProposals.isEmpty());
-        Panes.runAfterLayout(this, () -> editor.getCaretBounds().ifPresent(this::positionPopup));
+        moveToCaret();
+    }
+
+    /// Places the open popup at the caret, after the next layout.
+    void moveToCaret() {
+        var editor = activeEditor;
+        if (editor != null && isVisible()) {
+            Panes.runAfterLayout(
+                    this, () -> editor.getCaretBounds().ifPresent(this::positionPopup));
+        }
     }
 
     /// Places the popup below the caret, or above it if more lines fit there.
@@ -220,11 +290,27 @@ final class CompletionPopup extends VBox {
         int caretOffset = editor.getCaretPosition();
         var hasParentheses = editor.getText().startsWith("(", caretOffset);
         var parentheses = chosenProposal.call() == Call.NONE || hasParentheses ? "" : "()";
-        editor.replaceText(prefixStartOffset, caretOffset, chosenProposal.name() + parentheses);
+        var insertedText = chosenProposal.name() + parentheses;
+        if (chosenProposal.requiredImport().isEmpty()) {
+            editor.replaceText(prefixStartOffset, caretOffset, insertedText);
+        } else {
+            replaceAndImport(editor, insertedText, chosenProposal.requiredImport());
+        }
         if (chosenProposal.call() == Call.WITH_ARGUMENTS && !hasParentheses) {
             editor.moveTo(editor.getCaretPosition() - 1);
         }
         editor.requestFocus();
+    }
+
+    /// Completes the name before the caret and adds its import, as one edit that can be undone.
+    private void replaceAndImport(CodeArea editor, String className, String qualifiedName) {
+        var insertion = ImportInsertion.of(editor.getText(0, prefixStartOffset), qualifiedName);
+        int caretOffset = editor.getCaretPosition();
+        editor.createMultiChange(2)
+                .replaceTextAbsolutely(prefixStartOffset, caretOffset, className)
+                .insertTextAbsolutely(insertion.offset(), insertion.text())
+                .commit();
+        editor.moveTo(prefixStartOffset + insertion.text().length() + className.length());
     }
 
     private static final class CompletionCell extends ListCell<Completion> {

@@ -5,11 +5,13 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.source.SourceDiagnostic.Severity;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -34,9 +36,14 @@ final class ProblemsView extends VBox {
     private final Label headingLabel = Panes.headingLabel("Problems");
     private final Label loadErrorLabel = new Label();
     private final CaretMover caretMover;
+    private final Runnable importClassAtCaret;
+    private final ObservableBooleanValue hasUnsavedChanges;
 
-    ProblemsView(SourceViewModel viewModel, CaretMover caretMover) {
+    /// @param importClassAtCaret imports the class whose name is at the editor's caret
+    ProblemsView(SourceViewModel viewModel, CaretMover caretMover, Runnable importClassAtCaret) {
+        this.importClassAtCaret = importClassAtCaret;
         this.caretMover = caretMover;
+        hasUnsavedChanges = viewModel.hasUnsavedChangesProperty();
         getStyleClass().add("problems");
         setMinHeight(USE_PREF_SIZE);
         setMaxHeight(USE_PREF_SIZE);
@@ -56,13 +63,14 @@ final class ProblemsView extends VBox {
             }
         });
         getChildren().addAll(header, loadErrorLabel, listView);
-        viewModel
-                .diagnosticsProperty()
-                .subscribe(problems ->
-                        showProblems(problems, viewModel.compilationStateProperty().get()));
-        viewModel
-                .compilationStateProperty()
-                .subscribe(state -> showProblems(viewModel.diagnosticsProperty().get(), state));
+        Runnable update =
+                () ->
+                        showProblems(
+                                viewModel.diagnosticsProperty().get(),
+                                viewModel.compilationStateProperty().get());
+        viewModel.diagnosticsProperty().subscribe(_ -> update.run());
+        viewModel.compilationStateProperty().subscribe(_ -> update.run());
+        hasUnsavedChanges.subscribe(_ -> update.run());
     }
 
     private void jumpToSelectedProblem() {
@@ -74,7 +82,9 @@ final class ProblemsView extends VBox {
 
     private void showProblems(List<SourceDiagnostic> problems, CompilationState state) {
         var loadError =
-                state instanceof CompilationState.LoadFailed(var message) && problems.isEmpty()
+                state instanceof CompilationState.LoadFailed(var message)
+                                && problems.isEmpty()
+                                && !hasUnsavedChanges.get()
                         ? message
                         : "";
         loadErrorLabel.setText(loadError);
@@ -86,7 +96,7 @@ final class ProblemsView extends VBox {
         headingLabel.setText(problems.isEmpty() ? "Problem" : "Problems (" + problems.size() + ")");
     }
 
-    private static final class ProblemCell extends ListCell<SourceDiagnostic> {
+    private final class ProblemCell extends ListCell<SourceDiagnostic> {
 
         private ProblemCell() {
             setPrefWidth(0);
@@ -101,7 +111,7 @@ final class ProblemsView extends VBox {
                     isEmpty || problem == null ? null : Buttons.createTooltip(problem.message()));
         }
 
-        private static HBox createRow(SourceDiagnostic problem) {
+        private HBox createRow(SourceDiagnostic problem) {
             var locationLabel = new Label(problem.locationText());
             locationLabel.getStyleClass().add("problem-place");
             locationLabel.setMinWidth(USE_PREF_SIZE);
@@ -113,7 +123,20 @@ final class ProblemsView extends VBox {
                             8,
                             icon,
                             locationLabel,
-                            new Label(problem.message().replace('\n', ' ')));
+                            new Label(problem.message().replaceAll("\\s*\\n\\s*", " · ")));
+            if (problem.isMissingClass()) {
+                var importLink =
+                        Buttons.linkButton(
+                                "Import",
+                                () -> {
+                                    caretMover.moveCaretTo(
+                                            problem.filePath(), problem.line(), problem.column());
+                                    importClassAtCaret.run();
+                                });
+                importLink.getStyleClass().add("import-class");
+                importLink.addEventHandler(MouseEvent.MOUSE_CLICKED, MouseEvent::consume);
+                row.getChildren().add(2, importLink);
+            }
             row.setAlignment(Pos.CENTER_LEFT);
             return row;
         }

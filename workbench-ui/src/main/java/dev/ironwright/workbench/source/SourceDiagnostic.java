@@ -2,6 +2,7 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.EditedSources;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// An error or warning at a location in a model's source.
 ///
@@ -19,6 +21,12 @@ import java.util.stream.IntStream;
 /// @param column the 1-based column, or 0 for the whole line
 public record SourceDiagnostic(
         Severity severity, String filePath, int line, int column, String message) {
+
+    /// Matches the compiler's messages about an unknown, capitalized name.
+    private static final Pattern MISSING_CLASS_MESSAGE =
+            Pattern.compile(
+                    "^cannot find symbol\\s+symbol:\\s+(class|variable) \\p{Lu}(?![\\p{Lu}\\d_]*_)"
+                            + "|^package \\p{Lu}\\w* does not exist");
 
     /// The severity of a diagnostic.
     public enum Severity {
@@ -34,6 +42,14 @@ public record SourceDiagnostic(
                 diagnostic.line(),
                 diagnostic.column(),
                 diagnostic.message());
+    }
+
+    static List<SourceDiagnostic> allOf(EditedSources compilation) {
+        return Stream.concat(
+                        compilation.errors().stream().map(error -> of(Severity.ERROR, error)),
+                        compilation.warnings().stream()
+                                .map(warning -> of(Severity.WARNING, warning)))
+                .toList();
     }
 
     static List<SourceDiagnostic> warningsOf(Loaded loadedModel) {
@@ -86,6 +102,11 @@ public record SourceDiagnostic(
                         .findFirst()
                         .orElse(-1)
                 + 1;
+    }
+
+    /// Returns true if an import may fix this error.
+    boolean isMissingClass() {
+        return MISSING_CLASS_MESSAGE.matcher(message).find();
     }
 
     /// Returns this problem, moved to the first line of a span.

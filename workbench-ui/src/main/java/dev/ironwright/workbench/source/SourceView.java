@@ -2,29 +2,45 @@ package dev.ironwright.workbench.source;
 
 import com.google.common.base.Suppliers;
 
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.code.JavaCodeEditor;
+import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 
+import javafx.animation.PauseTransition;
 import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The model editor, with compiler diagnostics and the description of the open variant.
 public final class SourceView extends VBox {
 
+    /// The pause in typing after which the text is compiled.
+    private static final Duration ERROR_CHECK_DELAY = Duration.millis(600);
+
     private final SourceViewModel viewModel;
+    private final Consumer<String> showNotice;
+    private final PauseTransition errorCheckTimer = new PauseTransition(ERROR_CHECK_DELAY);
+    private List<List<Command>> contextCommands = List.of();
+    private final Supplier<ContextMenu> lazyContextMenu =
+            Suppliers.memoize(this::createContextMenu);
     private final Map<OpenFile, JavaCodeEditor> editorsByFile = new HashMap<>();
     private Optional<OpenFile> displayedFile = Optional.empty();
     private final Supplier<FindBar> lazyFindBar =
@@ -38,8 +54,13 @@ public final class SourceView extends VBox {
     /// @param onSaveCopy saves a copy of the model and opens it
     /// @param onSaveEditorVersion saves the shown text elsewhere, because another program has
     ///     changed the file
+    /// @param showNotice explains why a command had no effect
     public SourceView(
-            SourceViewModel viewModel, Runnable onSaveCopy, Runnable onSaveEditorVersion) {
+            SourceViewModel viewModel,
+            Runnable onSaveCopy,
+            Runnable onSaveEditorVersion,
+            Consumer<String> showNotice) {
+        this.showNotice = showNotice;
         this.viewModel = viewModel;
         lazyRenameBar = Suppliers.memoize(() -> insertAboveEditor(new RenameBar(viewModel)));
         completionPopup = new CompletionPopup(viewModel);
@@ -48,7 +69,8 @@ public final class SourceView extends VBox {
         variantDescriptionLabel.setMaxWidth(Double.MAX_VALUE);
         variantDescriptionLabel.setMinHeight(USE_PREF_SIZE);
         variantDescriptionLabel.getStyleClass().add("story");
-        var problemsView = new ProblemsView(viewModel, this::jumpTo);
+        var problemsView = new ProblemsView(viewModel, this::jumpTo, this::importMissingClass);
+        checkEditsWhileTyping();
         Panes.addWhenShown(bodyPane, editorPane, completionPopup, createPlaceholder());
         VBox.setVgrow(bodyPane, Priority.ALWAYS);
         viewModel
@@ -71,6 +93,100 @@ public final class SourceView extends VBox {
                 variantDescriptionLabel,
                 bodyPane,
                 problemsView);
+    }
+
+    /// Compiles the text after each pause in typing, but not while the user chooses a completion.
+    private void checkEditsWhileTyping() {
+        errorCheckTimer.setOnFinished(_ -> {
+            if (completionPopup.isVisible()) {
+                errorCheckTimer.playFromStart();
+            } else {
+                viewModel.checkEdits();
+            }
+        });
+        // Edits made during a compilation would otherwise keep that compilation's diagnostics.
+        viewModel
+                .compilationStateProperty()
+                .subscribe(() -> {
+                    if (viewModel.hasUnsavedChangesProperty().get()) {
+                        errorCheckTimer.playFromStart();
+                    }
+                });
+        bodyPane.heightProperty()
+                .subscribe((oldHeight, newHeight) -> {
+                    if (newHeight.doubleValue() < oldHeight.doubleValue()) {
+                        keepCaretVisible();
+                    }
+                });
+    }
+
+    /// Scrolls the editor if the problems pane has taken the space of the line being edited.
+    private void keepCaretVisible() {
+        displayedFile
+                .map(editorsByFile::get)
+                .map(JavaCodeEditor::codeArea)
+                .filter(Node::isFocused)
+                .ifPresent(editor ->
+                        Panes.runAfterLayout(
+                                this,
+                                () -> {
+                                    editor.requestFollowCaret();
+                                    completionPopup.moveToCaret();
+                                }));
+    }
+
+    /// Sets the sections of the editor's context menu. Call this before a file is opened.
+    public void setContextCommands(List<List<Command>> sections) {
+        contextCommands = List.copyOf(sections);
+    }
+
+    private ContextMenu createContextMenu() {
+        var menu = new ContextMenu();
+        menu.setId("editor-menu");
+        for (var section : contextCommands) {
+            if (!menu.getItems().isEmpty()) {
+                menu.getItems().add(new SeparatorMenuItem());
+            }
+            section.forEach(command -> menu.getItems().add(command.createMenuItem()));
+        }
+        return menu;
+    }
+
+    /// Imports the unknown class that is nearest to the caret in its line, or else the class
+    /// that is named at the caret.
+    public void importMissingClass() {
+        if (displayedFile.isEmpty() || viewModel.saveLocationProperty().get().isEmpty()) {
+            return;
+        }
+        var file = displayedFile.get();
+        var codeEditor = currentEditor();
+        var editor = codeEditor.codeArea();
+        int caretOffset = editor.getCaretPosition();
+        int lineStart = caretOffset - editor.getCaretColumn();
+        int lineEnd = lineStart + editor.getParagraphLength(editor.getCurrentParagraph());
+        int nameOffset =
+                viewModel.diagnosticsProperty().get().stream()
+                        .filter(problem -> problem.isMissingClass() && isInFile(problem, file))
+                        .flatMap(problem ->
+                                codeEditor
+                                        .offsetOfMark(
+                                                new JavaCodeEditor.Location(
+                                                        problem.line(), problem.column()))
+                                        .stream())
+                        .filter(offset -> offset >= lineStart && offset <= lineEnd)
+                        .min(Comparator.comparingInt(offset -> Math.abs(offset - caretOffset)))
+                        .orElse(caretOffset);
+        editor.requestFocus();
+        completionPopup.importClassAt(editor, file, nameOffset, showNotice);
+    }
+
+    /// Moves the caret to a line of an earlier version of a file, wherever edits have moved it.
+    public void jumpToMovedLine(OpenFile file, SourceFile earlierVersion, int earlierLine) {
+        var lines = file.textProperty().get().lines().toList();
+        int line = new MovedLines(earlierVersion.lines(), lines).newLineOf(earlierLine);
+        var lineText = lines.isEmpty() ? "" : lines.get(line - 1);
+        viewModel.showFile(file.name());
+        currentEditor().jumpTo(line, lineText.length() - lineText.stripLeading().length() + 1);
     }
 
     /// Inserts a bar directly above the editor, and returns the bar.
@@ -138,6 +254,8 @@ public final class SourceView extends VBox {
         codeEditor.codeArea().setEditable(viewModel.saveLocationProperty().get().isPresent());
         codeEditor.codeArea().textProperty().subscribe(file.textProperty()::set);
         file.textProperty().subscribe(codeEditor::replaceText);
+        file.textProperty().subscribe((_, _) -> errorCheckTimer.playFromStart());
+        codeEditor.setContextMenu(lazyContextMenu);
         completionPopup.attachTo(codeEditor.codeArea(), file);
         markProblems(file, codeEditor);
         return codeEditor;

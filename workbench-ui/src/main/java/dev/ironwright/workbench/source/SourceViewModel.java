@@ -33,6 +33,7 @@ public final class SourceViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Path>> saveLocation =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private List<SourceDiagnostic> savedTextDiagnostics = List.of();
     private DependencyFiles dependencies = DependencyFiles.NONE;
     private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
     private final CodeAssistance codeAssistance;
@@ -71,7 +72,7 @@ public final class SourceViewModel {
         return compilationState.getReadOnlyProperty();
     }
 
-    /// Errors and warnings of the last compilation, in the order of the text.
+    /// Errors and warnings of the last compilation or [#checkEdits], in the order of the text.
     public ReadOnlyObjectProperty<List<SourceDiagnostic>> diagnosticsProperty() {
         return diagnostics.getReadOnlyProperty();
     }
@@ -211,7 +212,7 @@ public final class SourceViewModel {
                 openFiles.openSnapshots(loadResult.fileSnapshots());
                 displayedName.ifPresent(this::showFile);
             }
-            diagnostics.set(loadResult.problems());
+            showSavedTextDiagnostics(loadResult.problems());
             compilationState.set(loadResult.compilationState());
             compilationState.get().compiledModel().ifPresent(onModelReady);
         });
@@ -340,7 +341,32 @@ public final class SourceViewModel {
     public void markError(Loaded loadedModel, Mistake error) {
         var problem = SourceDiagnostic.of(error, loadedModel.sources().files());
         var span = loadedModel.sources().locate(error.site());
-        diagnostics.set(List.of(span.map(problem::movedTo).orElse(problem)));
+        showSavedTextDiagnostics(List.of(span.map(problem::movedTo).orElse(problem)));
+    }
+
+    private void showSavedTextDiagnostics(List<SourceDiagnostic> newDiagnostics) {
+        codeAssistance.cancelDiagnostics();
+        savedTextDiagnostics = newDiagnostics;
+        diagnostics.set(newDiagnostics);
+    }
+
+    /// Updates the diagnostics for the editor's text, without saving it or replacing the model.
+    public void checkEdits() {
+        if (openFiles.hasUnsavedChangesProperty().get()) {
+            codeAssistance.requestDiagnostics(
+                    modelLoader.classPathOf(modelNameOrPath.get()), diagnostics::set);
+        } else if (!(compilationState.get() instanceof CompilationState.Compiling)) {
+            showSavedTextDiagnostics(savedTextDiagnostics);
+        }
+    }
+
+    /// Returns the open file at this path.
+    public Optional<OpenFile> findOpenFile(String filePath) {
+        var absolutePath = Path.of(filePath).toAbsolutePath().normalize();
+        return openFiles.filesProperty().get().stream()
+                .filter(file ->
+                        Path.of(file.name()).toAbsolutePath().normalize().equals(absolutePath))
+                .findFirst();
     }
 
     public List<OpenFile> unsavedFiles() {
@@ -350,7 +376,7 @@ public final class SourceViewModel {
     }
 
     private void applyLoadResult(ModelLoadResult loadResult) {
-        diagnostics.set(loadResult.problems());
+        showSavedTextDiagnostics(loadResult.problems());
         compilationState.set(loadResult.compilationState());
         loadResult.problems().stream()
                 .filter(diagnostic -> diagnostic.severity() == SourceDiagnostic.Severity.ERROR)

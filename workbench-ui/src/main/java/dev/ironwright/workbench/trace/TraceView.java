@@ -85,8 +85,7 @@ public final class TraceView extends StackPane {
                         stateCommands);
         codePanes =
                 List.of(
-                        new StepCodeView(
-                                "Model", viewModel.codeViewModel().modelCodeLocationProperty(), 50),
+                        StepCodeView.ofModel(viewModel.codeViewModel().modelCodeLocationProperty()),
                         new StepCodeView(
                                 "Generated code",
                                 viewModel.codeViewModel().generatedCodeLocationProperty(),

@@ -118,8 +118,13 @@ class MenuBarWindowTest {
         return Fx.call(() -> shownMenu().orElseThrow());
     }
 
-    private static void choose(OpenWindow window, String title, String item) {
+    static void choose(OpenWindow window, String title, String item) {
         clickItem(open(window, title), item);
+    }
+
+    static void chooseInShownMenu(String item) {
+        Fx.awaitPulses(2);
+        clickItem(Fx.call(() -> shownMenu().orElseThrow()), item);
     }
 
     static void clickItem(ContextMenu menu, String item) {

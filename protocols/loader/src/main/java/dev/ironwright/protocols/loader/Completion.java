@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +41,14 @@ import javax.lang.model.type.TypeVariable;
 /// @param detail the type, preceded by the parameters for a method
 /// @param doc the doc comment's first paragraph and parameter descriptions as plain text, or
 ///   an empty string
-public record Completion(String name, String detail, Call call, String doc) {
+/// @param requiredImport the qualified name of a type that must be imported first, or an empty
+///   string
+public record Completion(String name, String detail, Call call, String doc, String requiredImport) {
+
+    /// Creates a proposal that needs no import.
+    public Completion(String name, String detail, Call call, String doc) {
+        this(name, detail, call, doc, "");
+    }
 
     /// Creates a proposal without documentation.
     public Completion(String name, String detail, Call call) {
@@ -57,6 +65,7 @@ public record Completion(String name, String detail, Call call, String doc) {
 
     private static final String CARET_MARKER = "completed__";
     private static final int MAX_PROPOSALS = 200;
+    private static final Set<String> RECORD_METHOD_NAMES = Set.of("equals", "hashCode", "toString");
 
     /// The names that javac invents when a class file has none.
     private static final Pattern SYNTHETIC_PARAMETER_NAME = Pattern.compile("arg\\d+");
@@ -64,7 +73,8 @@ public record Completion(String name, String detail, Call call, String doc) {
     private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     /// Returns the proposals at the caret: the members of the expression before a dot, or
-    /// otherwise the names in scope.
+    /// otherwise the names in scope. For a capitalized prefix, types that are not imported yet
+    /// follow.
     ///
     /// @param files all files of the model
     /// @param file the file being edited, one of `files`
@@ -79,7 +89,7 @@ public record Completion(String name, String detail, Call call, String doc) {
         while (wordEnd < text.length() && Character.isJavaIdentifierPart(text.charAt(wordEnd))) {
             wordEnd++;
         }
-        var typedPrefix = text.substring(wordStart, caretOffset).toLowerCase(Locale.ROOT);
+        var typedPrefix = text.substring(wordStart, caretOffset);
         // Without a semicolon, javac would parse the next line as a variable name.
         var textAfterName = text.substring(wordEnd);
         var caretMarker =
@@ -138,8 +148,33 @@ public record Completion(String name, String detail, Call call, String doc) {
                         proposeMembers(
                                 new TreePath(markerPath, reference.getQualifierExpression()),
                                 scope);
-                default -> proposeNamesInScope(scope);
+                default -> {
+                    proposeNamesInScope(scope);
+                    if (!typedPrefix.isEmpty() && Character.isUpperCase(typedPrefix.charAt(0))) {
+                        proposeImports(scope);
+                    }
+                }
             }
+        }
+
+        /// Proposes the types that an import would bring into scope without hiding another name.
+        private void proposeImports(Scope scope) {
+            var namesInScope = Set.copyOf(proposals.keySet());
+            new ImportableTypes(resolvedSources)
+                    .startingWith(typedPrefix, scope)
+                    .filter(type -> !namesInScope.contains(type.getSimpleName().toString()))
+                    .limit(MAX_PROPOSALS)
+                    .forEach(type -> {
+                        var qualifiedName = type.getQualifiedName().toString();
+                        proposals.put(
+                                qualifiedName,
+                                new Completion(
+                                        type.getSimpleName().toString(),
+                                        String.valueOf(type.getEnclosingElement()),
+                                        Call.NONE,
+                                        "Imports " + qualifiedName + ".",
+                                        qualifiedName));
+                    });
         }
 
         private void proposeMembers(TreePath receiverPath, Scope scope) {
@@ -216,7 +251,7 @@ public record Completion(String name, String detail, Call call, String doc) {
                                     .getSimpleName()
                                     .toString()
                                     .toLowerCase(Locale.ROOT)
-                                    .startsWith(typedPrefix))
+                                    .startsWith(typedPrefix.toLowerCase(Locale.ROOT)))
                     .sorted(Comparator.comparingInt(ProposalCollector::sortRank))
                     .forEach(candidate ->
                             proposals.computeIfAbsent(
@@ -238,10 +273,9 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         /// Returns the sort rank of a proposal: variables first, then methods, then types and
-        /// the methods inherited from `Record`.
+        /// the methods that every record has.
         private static int sortRank(Element element) {
-            if (element.getEnclosingElement() instanceof TypeElement declaringType
-                    && declaringType.getQualifiedName().contentEquals("java.lang.Record")) {
+            if (RECORD_METHOD_NAMES.contains(element.getSimpleName().toString())) {
                 return 2;
             }
             return element instanceof TypeElement

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,6 +90,52 @@ class EditorServicesTest {
         return proposals(line).stream()
                 .map(it -> it.detail() + " / " + it.doc())
                 .collect(Collectors.toSet());
+    }
+
+    private static List<String> proposedImports(String line) {
+        return proposals(line).stream()
+                .map(Completion::requiredImport)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    @Test
+    void completionProposesAccessibleTypesThatAreNotImported() {
+        assertEquals(List.of("java.math.BigInteger"), proposedImports("var n = BigInteg|"));
+        assertEquals(
+                "java.util.function.Function",
+                proposedImports("Function|<Host, Host> f;").getFirst());
+        assertTrue(
+                proposedImports("ImmutableSet|.of();")
+                        .contains("com.google.common.collect.ImmutableSet"));
+        assertEquals(List.of(), proposedImports("RegularImmutableS|"), "the class is not public");
+        assertEquals(List.of(), proposedImports("new HashMa|"), "java.util.* is imported");
+        assertTrue(!proposedImports("Optional|").contains("com.google.common.base.Optional"));
+    }
+
+    @Test
+    void completionProposesNestedTypesOfOtherModelFiles() {
+        var file = new SourceFile("Rules.java", "package toys; class Rules { Hos h; }");
+        assertEquals(
+                "toys.Toy.Host",
+                Completion.at(List.of(file, TOY, LOG), file, file.text().indexOf(" h;"))
+                        .getFirst()
+                        .requiredImport());
+    }
+
+    @Test
+    void editedFileIsCompiledWithItsProjectInsteadOfItsSavedText(@TempDir Path folder)
+            throws IOException {
+        Files.writeString(folder.resolve("Helper.java"), "class Helper { static int one = 1; }");
+        var path = Files.writeString(folder.resolve("Main.java"), "class Main { broken }");
+        var repairedFile = new SourceFile(path.toString(), "class Main { int n = Helper.one; }");
+        assertEquals(List.of(), EditedSources.compile(List.of(repairedFile), List.of()).errors());
+        var brokenFile = new SourceFile(path.toString(), "class Main {\n int n = Helper.two; }");
+        assertEquals(
+                List.of(2),
+                EditedSources.compile(List.of(brokenFile), List.of()).errors().stream()
+                        .map(Diagnostic::line)
+                        .toList());
     }
 
     @Test

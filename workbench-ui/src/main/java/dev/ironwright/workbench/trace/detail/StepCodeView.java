@@ -1,15 +1,24 @@
 package dev.ironwright.workbench.trace.detail;
 
+import com.google.common.base.Suppliers;
+
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.code.JavaCodeEditor;
+import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.animation.PauseTransition;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -26,6 +35,8 @@ public final class StepCodeView extends VBox {
 
     private final Label fileLabel = new Label();
     private final StackPane bodyPane = new StackPane();
+    private final Button editLink = Buttons.linkButton("Edit", this::editFirstLine);
+    private boolean leadsToEditor;
 
     /// Created on first use, because creating an editor would slow down startup.
     private @Nullable JavaCodeEditor editor;
@@ -47,7 +58,11 @@ public final class StepCodeView extends VBox {
         debounceTimer = new PauseTransition(Duration.millis(debounceMillis));
         getStyleClass().add("code-spot");
         fileLabel.getStyleClass().add("badge-quiet");
-        var header = new HBox(8, Panes.headingLabel(title), fileLabel);
+        var header = new HBox(8, Panes.headingLabel(title), fileLabel, editLink);
+        editLink.setId("edit-step");
+        Buttons.setHelpText(
+                editLink, "Show this code in the editor. You can also double-click a line.");
+        Panes.setShown(editLink, false);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         bodyPane.getChildren().setAll(placeholderPane);
@@ -57,11 +72,60 @@ public final class StepCodeView extends VBox {
         codeLocation.subscribe(_ -> debounceTimer.playFromStart());
     }
 
+    /// Creates a view of the model's code, whose lines lead to the editor by an [EditSourceEvent].
+    public static StepCodeView ofModel(ObservableValue<StepCodeLocation> codeLocation) {
+        var view = new StepCodeView("Model", codeLocation, 50);
+        view.leadsToEditor = true;
+        return view;
+    }
+
+    private void editFirstLine() {
+        if (currentLocation instanceof StepCodeLocation.Available(_, var span)) {
+            editLine(span.firstLine());
+        }
+    }
+
+    private void editLine(int line) {
+        if (currentLocation instanceof StepCodeLocation.Available(_, var span)) {
+            fireEvent(new EditSourceEvent(span.file(), line));
+        }
+    }
+
+    private JavaCodeEditor createEditor() {
+        var codeEditor = new JavaCodeEditor();
+        var codeArea = codeEditor.codeArea();
+        codeArea.setEditable(false);
+        Runnable editCaretLine = () -> editLine(codeArea.getCurrentParagraph() + 1);
+        codeArea.addEventHandler(
+                MouseEvent.MOUSE_CLICKED,
+                event -> {
+                    if (leadsToEditor
+                            && event.getButton() == MouseButton.PRIMARY
+                            && event.getClickCount() == 2) {
+                        editCaretLine.run();
+                    }
+                });
+        codeEditor.setContextMenu(
+                Suppliers.memoize(() -> {
+                    var editItem = new MenuItem("Edit this line");
+                    editItem.setOnAction(_ -> editCaretLine.run());
+                    editItem.setVisible(leadsToEditor);
+                    var copyItem = new MenuItem("Copy");
+                    copyItem.setOnAction(_ -> codeArea.copy());
+                    var menu = new ContextMenu(editItem, copyItem);
+                    menu.setId("step-code-menu");
+                    return menu;
+                }));
+        return codeEditor;
+    }
+
     private void showLocation(StepCodeLocation codeLocation) {
         if (codeLocation.equals(currentLocation)) {
             return;
         }
         currentLocation = codeLocation;
+        Panes.setShown(
+                editLink, leadsToEditor && codeLocation instanceof StepCodeLocation.Available);
         placeholderPane.setVisible(codeLocation instanceof StepCodeLocation.Unavailable);
         switch (codeLocation) {
             case StepCodeLocation.Available(var actionOrMethodName, var span) -> {
@@ -82,8 +146,7 @@ public final class StepCodeView extends VBox {
 
     private void showSpan(Span span) {
         if (editor == null) {
-            editor = new JavaCodeEditor();
-            editor.codeArea().setEditable(false);
+            editor = createEditor();
             bodyPane.getChildren().addFirst(editor);
         }
         editor.setVisible(true);
