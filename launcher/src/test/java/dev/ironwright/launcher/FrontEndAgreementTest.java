@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -104,7 +105,7 @@ class FrontEndAgreementTest {
     void guiAndCommandLineBothRefuseCodeGenerationForAFailingModel(
             @TempDir Path window, @TempDir Path terminal) {
         var modelName = "lock:announces-the-next";
-        samples.startCodeGeneration(subject(modelName), window, "");
+        samples.codeExport().start(subject(modelName), new CodeGeneration.OutputOptions(window, false, false, ""));
         assertAgrees(
                 samples.codeGeneration().reportLinesProperty().get(),
                 Run.of("generate", modelName, "--workers", "1", "--out", terminal.toString()));

@@ -123,10 +123,10 @@ public final class ClaimActions {
         return isSourceEditable;
     }
 
-    /// Adds the inferred lemmas to the protocol's class, and saves the model.
+    /// Adds the selected lemmas to the protocol's class, and saves the model.
     public void insertLemmas() {
         if (!(claimsPage.inference().stateProperty().get()
-                instanceof InferenceViewModel.State.Finished(var subject, var inferenceResult))) {
+                instanceof InferenceViewModel.State.Finished(var subject, _))) {
             return;
         }
         var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
@@ -161,7 +161,7 @@ public final class ClaimActions {
                 .textProperty()
                 .set(
                         new LemmaInserter(insertionSpan)
-                                .sourceWithLemmas(inferenceResult.lemmas())
+                                .sourceWithLemmas(claimsPage.inference().selectedLemmas())
                                 .text());
         source.saveAndCompile();
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Computes the status banner for the Claims page, and for traces that did not come from the
-/// last search.
+/// Computes the status banner for the Claims page, for an export, and for traces that did not
+/// come from the last search.
 final class PageBanner {
 
     private static final int MAX_NAMED_CLAIMS = 4;
@@ -30,13 +31,15 @@ final class PageBanner {
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claimsPage;
     private final ObservableValue<String> modelName;
+private final ObservableValue<Optional<Banner>> exportBanner;
 
     PageBanner(
             ObservableValue<Page> currentPage,
             RunViewModel searchRun,
             TraceViewModel trace,
             ClaimsPageViewModel claimsPage,
-            ObservableValue<String> modelName) {
+            ObservableValue<String> modelName, ObservableValue<Optional<Banner>> exportBanner) {
+this.exportBanner = exportBanner;
         this.currentPage = currentPage;
         this.searchRun = searchRun;
         this.trace = trace;
@@ -53,8 +56,7 @@ final class PageBanner {
                 trace.displayedTraceProperty(),
                 claimsPage.rowsProperty(),
                 claimsPage.statusText(),
-                claimsPage.warningProperty(),
-                modelName);
+                claimsPage.warningProperty(), claimsPage.inference().stateProperty(), exportBanner, modelName);
     }
 
     private Optional<Banner> computeBanner() {
@@ -71,7 +73,8 @@ final class PageBanner {
                     Optional.of(claimsPage.rowsProperty().get())
                             .filter(claimRows -> !claimRows.isEmpty())
                             .map(this::claimsBanner);
-            case START, MODEL, SEARCH, EXPLORE, CLUSTER -> Optional.empty();
+            case SEARCH -> exportBanner.getValue();
+case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
         };
     }
 
@@ -133,8 +136,17 @@ final class PageBanner {
                 claimsPage.warningProperty().get().isEmpty()
                         ? overallSeverity(claimRows)
                         : Severity.NEUTRAL;
-        return new Banner(severity, headline(claimRows), formatVerdictCounts(claimRows), "");
-    }
+        var knownViolations = claimsPage.inference().violationsAtOtherBounds().stream().map(ReportLine::text).toList();
+ return new Banner(severity == Severity.GOOD && !knownViolations.isEmpty() ? Severity.CAUTION : severity,
+    headline(claimRows), formatVerdictCounts(claimRows) + describeBounds(claimRows), "", knownViolations.stream().findFirst().orElse(""));
+ }
+
+ /// Names the bounds of the results, and the defaults from which they differ.
+ private static String describeBounds(List<ClaimRow> claimRows) {
+   return claimRows.stream().flatMap(row -> row.finding().evidence().stream())
+      .map(evidence -> evidence.subject().describeBounds())
+      .filter(bounds -> !bounds.isEmpty()).distinct().map(bounds -> " · at " + bounds).collect(Collectors.joining());
+ }
 
     private static Severity overallSeverity(List<ClaimRow> claimRows) {
         if (claimRows.stream().anyMatch(row -> row.finding().verdict().isFailure())) {
@@ -168,7 +180,7 @@ final class PageBanner {
                             moreClaimsSuffix);
         }
         return claimRows.stream().allMatch(row -> row.finding().verdict().isSuccess())
-                ? modelName.getValue() + " satisfies all its claims"
+                ? modelName.getValue() + " satisfies all its claims within the bounds"
                 : modelName.getValue() + ": no violation found";
     }
 

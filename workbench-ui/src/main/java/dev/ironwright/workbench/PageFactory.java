@@ -1,5 +1,6 @@
 package dev.ironwright.workbench;
 
+import java.util.List;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.report.diagram.ExportableContent;
@@ -63,17 +64,12 @@ record PageFactory(
 
     SearchView createSearchPage() {
         var tabs =
-                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, this::saveDrawing);
+                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, choosers, this::saveDrawing);
         var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
-        viewModel
-                .analyses()
-                .mutationTesting()
-                .isBusy()
-                .subscribe(isBusy -> {
-                    if (isBusy) {
-                        page.collapseChart();
-                    }
-                });
+        var analyses = viewModel.analyses();
+ for (var analysis : List.of(analyses.mutationTesting(), analyses.codeGeneration())) {
+ analysis.isBusy().subscribe(isBusy -> { if (isBusy) { page.collapseChart(); } });
+ }
         return page;
     }
 

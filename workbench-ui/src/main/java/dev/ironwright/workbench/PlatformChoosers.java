@@ -53,7 +53,10 @@ final class PlatformChoosers implements FileChoosers {
     }
 
     @Override
-    public Optional<Path> chooseFileToOpen() {
+public void showFolder(Path folder) { openInBrowser.accept(folder.toUri().toString()); }
+
+@Override
+public Optional<Path> chooseFileToOpen() {
         var chooser = fileChooser("Open a model");
         chooser.getExtensionFilters()
                 .add(

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import java.util.LinkedHashMap;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
@@ -80,17 +82,26 @@ public final class RunActions {
 
     /// Generates the implementation into a subfolder of `parentFolder`.
     public void generateCode(Path parentFolder) {
-        runIfReady(subject -> {
-            var outputFolder = DefaultFolders.generatedCodeFolder(parentFolder, subject.name());
-            var commandLineFlags = Map.of("--out", outputFolder.toString());
-            analyses.startCodeGeneration(
-                    subject,
-                    outputFolder,
-                    workbench
-                            .form()
-                            .modelCommand("generate", subject.modelNameOrPath(), commandLineFlags));
-        });
-    }
+runIfReady(subject -> startExport(subject, DefaultFolders.generatedCodeFolder(parentFolder, subject.name()), false));
+ }
+
+ /// Generates the implementation again, keeping manual edits that agree with the model.
+ public void generateKeepingEdits(Path outputFolder) {
+   runIfReady(subject -> startExport(subject, outputFolder, true));
+ }
+
+ private void startExport(ConfiguredModel subject, Path outputFolder, boolean keepsEdits) {
+   var flags = new LinkedHashMap<>(Map.of("--out", outputFolder.toString()));
+   if (keepsEdits) { flags.put("--keep", ""); }
+   // The statistics and trace of an outdated search would seem to belong to the export.
+   var searchRun = workbench.searchRun();
+   if (searchRun.resultOutdatedProperty().get() && !searchRun.isRunning().get()) {
+      searchRun.clearResult();
+      workbench.trace().clear();
+   }
+   var commandLine = workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
+   analyses.codeExport().start(subject, new CodeGeneration.OutputOptions(outputFolder, keepsEdits, false, commandLine));
+ }
 
     /// Reduces the trace that is shown to atomic steps.
     public void reduceTrace() {
@@ -210,7 +221,8 @@ public final class RunActions {
             return;
         }
         workbench.pageProperty().set(page);
-        withSavedModel(callback);
+analyses.codeExport().dismissBanner();
+withSavedModel(callback);
     }
 
     private void withSavedModel(Consumer<ConfiguredModel> callback) {

@@ -165,14 +165,14 @@ public final class SaveActions {
     }
 
     /// Runs `callback` once the user has confirmed losing any running search, edits or notes.
-    public void confirmClose(Runnable callback) {
+    public void confirmClose(FileChoosers choosers, Runnable callback) {
         Runnable finishClosing =
                 () -> {
                     recovery.ifPresent(UnsavedEditBackups::deleteBackup);
                     callback.run();
                 };
         Runnable confirmUnsavedWork =
-                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(finishClosing));
+                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(choosers, finishClosing));
         if (!workbench.searchRun().isRunning().get()) {
             confirmUnsavedWork.run();
             return;
@@ -189,26 +189,21 @@ public final class SaveActions {
                                                 "Stop and close", confirmUnsavedWork))));
     }
 
-    private void confirmDiscardingExploration(Runnable callback) {
+    private void confirmDiscardingExploration(FileChoosers choosers, Runnable callback) {
         var showUnsavedAction = workbench.explore().scenario().findUnsavedExploration();
         if (showUnsavedAction.isEmpty()) {
-            callback.run();
-            return;
-        }
-        workbench
-                .questions()
-                .showDialog(
-                        new Confirmation(
-                                "Close without saving your exploration?",
+            callback.run(); return; }
+ Runnable showExploration = () -> { workbench.pageProperty().set(Page.EXPLORE); showUnsavedAction.get().run(); };
+ Runnable saveAndClose = () -> {
+    showExploration.run();
+    // Earlier explorations may be unsaved too.
+    workbench.explore().scenario().saveAs(choosers, () -> confirmDiscardingExploration(choosers, callback));
+ };
+ workbench.questions().showDialog(new Confirmation("Close without saving your exploration?",
                                 "Your steps and notes on the Explore page will be lost unless you"
                                         + " save them as a scenario.",
                                 List.of(
-                                        DialogChoice.nonDestructive(
-                                                "Show the exploration",
-                                                () -> {
-                                                    workbench.pageProperty().set(Page.EXPLORE);
-                                                    showUnsavedAction.get().run();
-                                                }),
+                                        DialogChoice.nonDestructive("Save…", saveAndClose), DialogChoice.nonDestructive("Show it", showExploration),
                                         DialogChoice.destructive(
                                                 "Close without saving", callback))));
     }

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.workbench.sampling.CodeExportView;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
@@ -17,7 +19,7 @@ final class SearchTabs {
     static Tab[] createAnalysisTabs(
             WorkbenchViewModel workbench,
             WorkbenchCommands commands,
-            SourceView sourceView,
+            SourceView sourceView, FileChoosers choosers,
             Consumer<ExportableContent<?>> drawingSaver) {
         var analyses = workbench.analyses();
         return new Tab[] {
@@ -39,9 +41,7 @@ final class SearchTabs {
                         sourceView.jumpTo(location.file(), location.line(), 1);
                     }),
             AnalysisTabs.createGenerationTab(
-                    analyses.codeGeneration(),
-                    commands.modelCommands().generateCode(),
-                    workbench::openTrace)
+                    analyses.codeExport(), commands.modelCommands().generateCode(), new CodeExportView.Actions(workbench::openTrace, choosers::showFolder, workbench.runActions()::generateKeepingEdits))
         };
     }
 

@@ -50,7 +50,8 @@ public final class Workbench implements ViewCommands.WindowActions {
 
     private final WorkbenchViewModel viewModel;
     private final WorkbenchCommands commands;
-    private final MainMenu mainMenu;
+    private final FileChoosers choosers;
+private final MainMenu mainMenu;
     private final SourceView sourceView;
     private final LibraryView libraryView;
     private final Supplier<TraceView> traceViewSupplier;
@@ -65,6 +66,7 @@ public final class Workbench implements ViewCommands.WindowActions {
 
     public Workbench(WorkbenchViewModel viewModel, FileChoosers choosers, Appearance appearance) {
         this.viewModel = viewModel;
+this.choosers = choosers;
         isPresenting = viewModel.explore().presentationModeProperty();
         commands =
                 new WorkbenchCommands(
@@ -176,7 +178,7 @@ public final class Workbench implements ViewCommands.WindowActions {
             event.consume();
             viewModel
                     .saveActions()
-                    .confirmClose(() -> {
+                    .confirmClose(choosers, () -> {
                         beforeClose.run();
                         stage.close();
                     });

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench;
 
+import java.util.function.Consumer;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 
@@ -70,7 +71,7 @@ public final class WorkbenchApplication extends Application {
                 new WorkbenchViewModel(
                         BackendServices.production(classPath()), settings, threads, notices);
         WorkbenchApp.launchedCourse().ifPresent(viewModel.course()::install);
-        var choosers = new PlatformChoosers(stage, getHostServices()::showDocument);
+        var choosers = new PlatformChoosers(stage, addressOpener(threads));
         var workbench = new Workbench(viewModel, choosers, appearance);
         var scene = new Scene(workbench.root());
         workbench.installOnScene(scene);
@@ -94,7 +95,13 @@ public final class WorkbenchApplication extends Application {
                                 root, () -> afterFirstFrame(stage, viewModel, settings)));
     }
 
-    private List<Path> classPath() {
+    /// Returns the function that opens an address. Windows and macOS always have a browser.
+ private Consumer<String> addressOpener(Threads threads) {
+   var osName = System.getProperty("os.name", "");
+   return osName.startsWith("Windows") || osName.startsWith("Mac") ? getHostServices()::showDocument : new DesktopOpener(DesktopOpener.UNIX_PROGRAMS, threads)::open;
+ }
+
+ private List<Path> classPath() {
         var classPathText =
                 getParameters() == null
                         ? ""

@@ -133,7 +133,7 @@ public final class WorkbenchViewModel {
         analyses = new BackgroundAnalyses(threads);
         runActions = new RunActions(this, analyses, this::instantiateModel);
         pageBanner =
-                new PageBanner(currentPage, searchRun, trace, claims, modelTitle).bannerBinding();
+                new PageBanner(currentPage, searchRun, trace, claims, modelTitle, analyses.codeExport().bannerProperty()).bannerBinding();
         claimActions =
                 new ClaimActions(
                         claims,
@@ -153,7 +153,8 @@ public final class WorkbenchViewModel {
         form.commandLine()
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
-                    claims.markOutdated();
+claims.markOutdated();
+analyses.codeExport().dismissBanner();
                 });
     }
 
@@ -352,7 +353,8 @@ public final class WorkbenchViewModel {
     private void onModelStateChanged(CompilationState state) {
         switch (state) {
             case CompilationState.Ready(var model) -> {
-                form.showModel(model);
+                analyses.codeExport().dismissBanner();
+form.showModel(model);
                 claims.showClaims(model);
                 if (currentPage.get() == Page.EXPLORE) {
                     manualExploration.beginIfNeeded();
@@ -367,11 +369,13 @@ public final class WorkbenchViewModel {
     private void onDirtyChanged(boolean isDirty) {
         if (isDirty) {
             searchRun.markOutdated();
+analyses.codeExport().dismissBanner();
             claims.markOutdated();
         }
     }
 
     private void onRunStateChanged(RunState state) {
+if (state.isRunning()) { analyses.codeExport().dismissBanner(); }
         if (!(state instanceof RunState.Finished(var subject, var report, _))) {
             return;
         }

@@ -1,5 +1,8 @@
 package dev.ironwright.workbench;
 
+import java.util.Optional;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.explorer.Order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -58,7 +61,19 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void violationSwitchesToTheTracePage() {
+ void searchOrderAndNetworkStayWithTheirModel() {
+   open("lock");
+   window.form().options().strategy().orderProperty().set(Order.SYMBOLIC);
+   window.form().options().networkProperty().set(Optional.of(Network.ORDERED_LOSSY));
+   var lockCommand = window.form().commandLine().get();
+   open("die-hard");
+   assertEquals("./ironwright check die-hard", window.form().commandLine().get());
+   open("lock");
+   assertEquals(lockCommand, window.form().commandLine().get());
+   assertTrue(lockCommand.contains("--search symbolic"), lockCommand);
+ }
+
+ @Test void violationSwitchesToTheTracePage() {
         open("lock");
         window.startSearch();
         assertEquals(Page.SEARCH, window.pageProperty().get());

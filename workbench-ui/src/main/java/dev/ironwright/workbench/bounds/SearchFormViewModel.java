@@ -39,7 +39,8 @@ public final class SearchFormViewModel {
     private final StringBinding validationError;
     private final ObservableValue<String> modelNameOrPath;
     private final Map<String, SavedInput> savedInputsByModel = new HashMap<>();
-    private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
+    private final Map<String, ModelOptions> savedOptionsByModel = new HashMap<>();
+private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
     private boolean isFormFilled;
 
     /// The bounds and deselected claims that are restored when a model is reopened.
@@ -92,8 +93,9 @@ public final class SearchFormViewModel {
             savedInputsByModel.put(
                     modelNameOrPath.getValue(),
                     new SavedInput(bounds.textsByBound(), claimSelection.deselectedNames()));
-        }
-        isFormFilled = false;
+ savedOptionsByModel.put(modelNameOrPath.getValue(), ModelOptions.of(options));
+ ModelOptions.resetIn(options);
+ } isFormFilled = false;
     }
 
     /// Uses an instance's bounds when its model is next opened, instead of any entered earlier.
@@ -128,6 +130,7 @@ public final class SearchFormViewModel {
         boolean prefersSymbolicSearch = model.variant().filter(Variant::symbolic).isPresent();
         options.strategy()
                 .setDefaultOrder(prefersSymbolicSearch ? Order.SYMBOLIC : Plan.DEFAULT.order());
+ Optional.ofNullable(savedOptionsByModel.remove(modelNameOrPath.getValue())).ifPresent(savedOptions -> savedOptions.applyTo(options));
     }
 
     /// Empties the form, unless an earlier version of the same model has filled it.

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.claims;
 
+import java.util.ArrayList;
+import javafx.scene.control.CheckBox;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -29,6 +31,8 @@ public final class InferenceView extends ScrollPane {
     private final VBox resultBox = new VBox(6);
     private final Consumer<DisplayedTrace> openTrace;
     private final Button insertButton;
+private final InferenceViewModel model;
+private final List<CheckBox> lemmaCheckBoxes = new ArrayList<>();
     private final ObservableBooleanValue isSourceEditable;
 
     /// @param startInference starts an inference for the open model
@@ -41,7 +45,8 @@ public final class InferenceView extends ScrollPane {
             Runnable insertLemmas,
             ObservableBooleanValue isSourceEditable,
             Consumer<DisplayedTrace> openTrace) {
-        this.openTrace = openTrace;
+        this.model = model;
+this.openTrace = openTrace;
         this.isSourceEditable = isSourceEditable;
         var inferButton =
                 Buttons.labelledButton(
@@ -60,15 +65,14 @@ public final class InferenceView extends ScrollPane {
                 Buttons.labelledButton(
                         Feather.PLUS,
                         "Insert into the model",
-                        "Add the lemmas to the protocol's class, and save",
+                        "Add the selected lemmas to the protocol's class, and save",
                         insertLemmas);
         insertButton.setId("insert-lemmas");
         insertButton
                 .disableProperty()
                 .bind(
                         Bindings.createBooleanBinding(
-                                () -> model.lemmas().isEmpty() || !isSourceEditable.get(),
-                                model.stateProperty(),
+                                () -> model.selectedLemmas().isEmpty() || !isSourceEditable.get(), model.stateProperty(), model.selectedLemmaNames(),
                                 isSourceEditable));
         var content =
                 new VBox(
@@ -89,6 +93,7 @@ public final class InferenceView extends ScrollPane {
 
     private void showState(State state) {
         resultBox.getChildren().clear();
+lemmaCheckBoxes.clear();
         switch (state) {
             case State.Idle _ ->
                     addText(
@@ -104,8 +109,19 @@ public final class InferenceView extends ScrollPane {
 
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         var document = new InferenceDocument(result);
-        var summaryViews = createLineViews(subject, document.summaryReport());
-        resultBox.getChildren().add(summaryViews.getFirst());
+        var violationLines = model.violationsAtOtherBounds();
+ // The warnings with traces replace those that refer to the command line.
+ var summaryViews = ReportLine.of(subject, document.summaryReport()).stream()
+    .filter(line -> violationLines.stream().noneMatch(it -> line.text().startsWith(it.text())))
+    .map(line -> new ReportLineView(line, openTrace)).toList();
+ resultBox.getChildren().add(summaryViews.getFirst());
+ violationLines.forEach(line -> resultBox.getChildren().add(new ReportLineView(line, openTrace)));
+ if (!result.lemmas().isEmpty()) {
+   if (!violationLines.isEmpty()) {
+      addText("Fix this violation before you insert lemmas. At those bounds, a lemma may fail first and hide the bug.", "why-text");
+   }
+   resultBox.getChildren().add(new FlowPane(8, 6, createSelectionLink("Select all", true), createSelectionLink("Select none", false)));
+ }
         if (!result.lemmas().isEmpty() && !isSourceEditable.get()) {
             addText(
                     "To insert the lemmas into a built-in protocol, first save a copy on the Model"
@@ -116,7 +132,8 @@ public final class InferenceView extends ScrollPane {
             var detailsBox = new VBox(6);
             detailsBox.getChildren().setAll(createLineViews(subject, document.lemmaReport(lemma)));
             var lemmaPane = new TitledPane(lemma.name(), detailsBox);
-            lemmaPane.setMnemonicParsing(false);
+            lemmaPane.setGraphic(createLemmaCheckBox(lemma.name()));
+lemmaPane.setMnemonicParsing(false);
             lemmaPane.setAnimated(false);
             lemmaPane.setMinWidth(0);
             lemmaPane.setExpanded(lemma.equals(result.lemmas().getFirst()));
@@ -127,7 +144,23 @@ public final class InferenceView extends ScrollPane {
         addText(subject.commandLine(), "why-code");
     }
 
-    private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {
+    private Button createSelectionLink(String text, boolean isSelected) {
+   return Buttons.linkButton(text, () -> lemmaCheckBoxes.forEach(it -> it.setSelected(isSelected)));
+ }
+
+ private CheckBox createLemmaCheckBox(String lemmaName) {
+   var checkBox = new CheckBox();
+   checkBox.setAccessibleText("Insert " + lemmaName);
+   var selectedNames = model.selectedLemmaNames();
+   checkBox.setSelected(selectedNames.contains(lemmaName));
+   checkBox.selectedProperty().subscribe(isSelected -> {
+      if (isSelected) { selectedNames.add(lemmaName); } else { selectedNames.remove(lemmaName); }
+   });
+   lemmaCheckBoxes.add(checkBox);
+   return checkBox;
+ }
+
+ private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {
         return ReportLine.of(subject, document).stream()
                 .map(line -> new ReportLineView(line, openTrace))
                 .toList();

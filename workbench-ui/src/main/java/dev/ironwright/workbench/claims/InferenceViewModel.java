@@ -1,5 +1,11 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.internal.induct.InferenceDocument;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.explorer.Verdict;
+import java.util.Optional;
+import javafx.collections.ObservableSet;
+import javafx.collections.FXCollections;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
@@ -26,7 +32,9 @@ public final class InferenceViewModel {
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
 
-    /// The status of the inference.
+    private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
+
+ /// The status of the inference.
     public sealed interface State {
         /// No inference has been started.
         record Idle() implements State {}
@@ -82,7 +90,40 @@ public final class InferenceViewModel {
                 : List.of();
     }
 
-    public void inferLemmas(ConfiguredModel subject) {
+    /// The names of the lemmas to insert.
+ public ObservableSet<String> selectedLemmaNames() { return selectedLemmaNames; }
+
+ public List<InferenceOutcome.InferredLemma> selectedLemmas() {
+   return lemmas().stream().filter(lemma -> selectedLemmaNames.contains(lemma.name())).toList();
+ }
+
+ /// Returns a warning with a trace for each instance in which the inference found a property
+ /// to be false.
+ public List<ReportLine> violationsAtOtherBounds() {
+   return state.get() instanceof State.Finished(var subject, var result)
+      ? result.unsafeExplorations().stream().flatMap(exploration -> violationLine(subject, exploration).stream()).toList()
+      : List.of();
+ }
+
+ private static Optional<ReportLine> violationLine(ConfiguredModel subject, InferenceOutcome.Exploration exploration) {
+   return exploration.violation()
+      .map(it -> new Verdict.Violated(it.property(), it.claimInstance(), it.trace()))
+      .map(verdict -> new ReportLine(ReportLine.Style.CAUTION, "Warning: " + InferenceDocument.describeViolation(exploration) + ".", DisplayedTrace.of(subject.atBoundsOf(exploration.instance()), verdict), Optional.empty()));
+ }
+
+ /// Selects the lemmas that are not known to be false. If a property is violated at other
+ /// bounds, none is selected, because a lemma would then fail first and hide that bug.
+ private void showResult(ConfiguredModel subject, InferenceResult result) {
+   selectedLemmaNames.clear();
+   var unsafeExplorations = result.unsafeExplorations();
+   if (unsafeExplorations.stream().allMatch(it -> it.violation().isEmpty())) {
+      result.lemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
+      unsafeExplorations.forEach(it -> it.violatedClaims().forEach(selectedLemmaNames::remove));
+   }
+   state.set(new State.Finished(subject, result));
+ }
+
+ public void inferLemmas(ConfiguredModel subject) {
         if (isBusy.get()) {
             return;
         }
@@ -104,7 +145,7 @@ public final class InferenceViewModel {
         job.start(
                 inferenceCheck::run,
                 progressText -> state.set(new State.Running(progressText)),
-                result -> state.set(new State.Finished(subject, result)),
+                result -> showResult(subject, result),
                 throwable -> showError(InductionViewModel.reportFailure(throwable, threads)));
     }
 

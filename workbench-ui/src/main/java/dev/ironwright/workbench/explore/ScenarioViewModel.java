@@ -372,7 +372,10 @@ public final class ScenarioViewModel {
     }
 
     /// Prompts for a file, and saves the tree there.
-    public void saveAs(FileChoosers fileChoosers) {
+    public void saveAs(FileChoosers fileChoosers) { saveAs(fileChoosers, () -> {}); }
+
+ /// Like [#saveAs(FileChoosers)], and runs `onSaved` once the file is written.
+ public void saveAs(FileChoosers fileChoosers, Runnable onSaved) {
         var fileName =
                 title.get()
                         .toLowerCase(Locale.ROOT)
@@ -380,7 +383,7 @@ public final class ScenarioViewModel {
                         .replaceAll("^-|-$", "");
         fileChoosers
                 .chooseScenarioSaveFile((fileName.isEmpty() ? "my" : fileName) + ".scenario")
-                .ifPresent(file -> save(file, () -> saveAs(fileChoosers)));
+                .ifPresent(file -> save(file, () -> saveAs(fileChoosers, onSaved), onSaved));
     }
 
     /// Runs a change that adds nothing worth saving to a tree.
@@ -396,7 +399,9 @@ public final class ScenarioViewModel {
     /// Writes the whole tree to a file, as a scenario of the current path.
     ///
     /// @param chooseAnotherFile asks for another file, when this one should not be replaced
-    public void save(Path file, Runnable chooseAnotherFile) {
+    public void save(Path file, Runnable chooseAnotherFile) { save(file, chooseAnotherFile, () -> {}); }
+
+private void save(Path file, Runnable chooseAnotherFile, Runnable onSaved) {
         exploreViewModel
                 .sessionProperty()
                 .get()
@@ -407,17 +412,18 @@ public final class ScenarioViewModel {
                                         exportWriter.writeTexts(
                                                 Map.of(file, scenarioText),
                                                 new ExportWriter.WriteCallbacks(
-                                                        () -> markSaved(file, session.tree()),
+                                                        () -> markSaved(file, session.tree(), onSaved),
                                                         this::showSaveError,
                                                         chooseAnotherFile)),
                                 this::showSaveError));
     }
 
-    private void markSaved(Path file, ExplorationTree tree) {
+    private void markSaved(Path file, ExplorationTree tree, Runnable onSaved) {
         savedContents.put(tree, contentsOf(tree));
         baseCommandLine = "";
         commandLine.set(new CommandLineBuilder("scenario").addArgument(file.toString()).toString());
         statusMessage.set("Saved: " + file);
+onSaved.run();
     }
 
     private void showSaveError(Throwable failure) {

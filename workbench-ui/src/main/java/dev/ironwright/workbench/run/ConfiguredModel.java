@@ -1,5 +1,8 @@
 package dev.ironwright.workbench.run;
 
+import dev.ironwright.invariants.report.ModelDescriptions;
+import java.util.stream.Collectors;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Trace;
@@ -42,7 +45,23 @@ public record ConfiguredModel(
                 modelNameOrPath, loadedModel, instance, newPlan, commandLine, prefixTrace);
     }
 
-    /// Returns the subject of a search from the end of an execution. Liveness claims and
+    /// Returns this model at the bounds of another instance, which has no command line.
+ public ConfiguredModel atBoundsOf(Instance otherInstance) {
+   return otherInstance.bounds().equals(instance.bounds()) ? this : new ConfiguredModel(modelNameOrPath, loadedModel, otherInstance, searchPlan, "");
+ }
+
+ /// Returns the bounds, such as `hosts=2 (default 3) rounds=4`.
+ public String describeBounds() {
+   var defaultValues = instance.model().bounds().bounds().stream().collect(Collectors.toMap(BoundsType.Bound::name, bound -> bound.parse(bound.initial())));
+   return ModelDescriptions.boundValues(instance).entrySet().stream()
+      .map(bound -> {
+          var defaultValue = defaultValues.getOrDefault(bound.getKey(), bound.getValue());
+          return bound.getKey() + "=" + ModelDescriptions.formatBoundValue(bound.getValue())
+             + (defaultValue.equals(bound.getValue()) ? "" : " (default " + ModelDescriptions.formatBoundValue(defaultValue) + ")");
+      }).collect(Collectors.joining(" "));
+ }
+
+ /// Returns the subject of a search from the end of an execution. Liveness claims and
     /// symmetry reduction are omitted, because both require starting from the initial states.
     ///
     /// @param basePlan the plan for a search from the initial states

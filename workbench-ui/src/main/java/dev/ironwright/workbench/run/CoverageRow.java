@@ -68,7 +68,7 @@ public record CoverageRow(
         return skipCountsByReason.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .map(reasonCount ->
-                        reasonCount.getKey() + " " + TextFormat.formatCount(reasonCount.getValue()))
+                        "%s (%s)".formatted(reasonCount.getKey(), TextFormat.formatCount(reasonCount.getValue(), "time")))
                 .collect(Collectors.joining(" · "));
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.sampling;
 
+import javafx.scene.Node;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
@@ -91,9 +92,7 @@ public final class AnalysisTabs {
 
     /// Creates the tab for code generation.
     public static Tab createGenerationTab(
-            AnalysisViewModel viewModel,
-            Command generateCommand,
-            Consumer<DisplayedTrace> onOpenTrace) {
+            CodeExportViewModel viewModel, Command generateCommand, CodeExportView.Actions actions) {
         var placeholder =
                 new PlaceholderPane(
                         Feather.PACKAGE,
@@ -101,10 +100,8 @@ public final class AnalysisTabs {
                         "Generates a Maven project and tests it against every"
                                 + " explored transition before saving it.");
         var header = new HBox(8, createButton(generateCommand, "generate"));
-        return createTab(
-                "Implementation",
-                new AnalysisView(viewModel, header, placeholder, onOpenTrace),
-                viewModel);
+        var reportView = new AnalysisView(viewModel.analysis(), header, placeholder, actions.openTrace());
+ return createTab("Implementation", new CodeExportView(viewModel, header, reportView, actions), viewModel.analysis());
     }
 
     /// Creates the tab that reduces a trace to atomic steps.
@@ -124,7 +121,7 @@ public final class AnalysisTabs {
     }
 
     private static Tab createTab(
-            String name, AnalysisView analysisView, AnalysisViewModel viewModel) {
+            String name, Node analysisView, AnalysisViewModel viewModel) {
         var tab = new Tab(name, analysisView);
         viewModel
                 .isBusy()

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.sampling;
 
+import java.util.function.Function;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -46,6 +47,13 @@ public final class AnalysisViewModel {
     public void startAnalysis(
             String initialMessage,
             BackgroundJob.CancellableWork<String, List<ReportLine>> analysisWork) {
+ startAnalysis(initialMessage, analysisWork, lines -> lines);
+ }
+
+ /// Starts an analysis whose result is more than its report, unless one is running.
+ ///
+ /// @param onResult receives the result on the JavaFX thread, and returns the report
+ <R> void startAnalysis(String initialMessage, BackgroundJob.CancellableWork<String, R> analysisWork, Function<R, List<ReportLine>> onResult) {
         if (isBusy.get()) {
             return;
         }
@@ -54,7 +62,7 @@ public final class AnalysisViewModel {
         analysisJob.start(
                 analysisWork,
                 progressMessage::set,
-                this::showReport,
+                result -> showReport(onResult.apply(result)),
                 failure ->
                         showReport(
                                 List.of(

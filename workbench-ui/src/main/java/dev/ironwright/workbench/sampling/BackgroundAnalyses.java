@@ -37,7 +37,7 @@ public final class BackgroundAnalyses {
     private final AnalysisViewModel sizeEstimation;
     private final AnalysisViewModel simulation;
     private final AnalysisViewModel mutationTesting;
-    private final AnalysisViewModel codeGeneration;
+    private final CodeExportViewModel codeExport;
     private final AnalysisViewModel traceReduction;
     private final Threads threads;
     private final ReadOnlyListWrapper<MutantTrial> mutantResults =
@@ -50,7 +50,7 @@ public final class BackgroundAnalyses {
         sizeEstimation = new AnalysisViewModel(threads);
         simulation = new AnalysisViewModel(threads);
         mutationTesting = new AnalysisViewModel(threads);
-        codeGeneration = new AnalysisViewModel(threads);
+        codeExport = new CodeExportViewModel(threads);
         traceReduction = new AnalysisViewModel(threads);
     }
 
@@ -64,8 +64,9 @@ public final class BackgroundAnalyses {
     }
 
     public AnalysisViewModel codeGeneration() {
-        return codeGeneration;
-    }
+        return codeExport.analysis(); }
+
+public CodeExportViewModel codeExport() { return codeExport; }
 
     public AnalysisViewModel traceReduction() {
         return traceReduction;
@@ -89,7 +90,7 @@ public final class BackgroundAnalyses {
         simulation.clear();
         mutationTesting.clear();
         mutantResults.set(FXCollections.observableArrayList());
-        codeGeneration.clear();
+        codeExport.clear();
         traceReduction.clear();
     }
 
@@ -123,36 +124,6 @@ public final class BackgroundAnalyses {
                             new MutationDocument(
                                     mutationResult, configuredModel.loadedModel().sources());
                     return ReportLine.of(configuredModel, document.summaryReport(), commandLine);
-                });
-    }
-
-    /// Generates the implementation into a folder, if it conforms to the model.
-    ///
-    /// @param commandLine the equivalent command line
-    public void startCodeGeneration(
-            ConfiguredModel configuredModel, Path outputFolder, String commandLine) {
-        var output = new CodeGeneration.OutputOptions(outputFolder, false, false, commandLine);
-        var request =
-                new CodeGeneration(
-                        configuredModel.modelNameOrPath(),
-                        configuredModel.loadedModel(),
-                        configuredModel.checkRequest(),
-                        Set.of(),
-                        Optional.empty(),
-                        output);
-        codeGeneration.startAnalysis(
-                "Generating",
-                (jobControl, onProgress) -> {
-                    var generationResult =
-                            request.run(
-                                    jobControl,
-                                    event -> {
-                                        stateCountListener(onProgress).on(event);
-                                        if (event instanceof Progress.Ended) {
-                                            onProgress.accept("Comparing the code with the model");
-                                        }
-                                    });
-                    return ReportLine.of(configuredModel, generationResult.document(), commandLine);
                 });
     }
 
@@ -192,7 +163,7 @@ public final class BackgroundAnalyses {
                 });
     }
 
-    private static Progress.Listener stateCountListener(Consumer<String> onProgress) {
+    static Progress.Listener stateCountListener(Consumer<String> onProgress) {
         return BackgroundJob.snapshotListener(event ->
                 onProgress.accept(
                         "Exploring: "

@@ -16,6 +16,7 @@ final class FakeChoosers implements FileChoosers {
     Optional<Path> folder = Optional.empty();
 
     String manual = "";
+Optional<Path> shownFolder = Optional.empty();
 
     @Override
     public Optional<Path> chooseFileToOpen() {
@@ -66,4 +67,7 @@ final class FakeChoosers implements FileChoosers {
     public void showManual(String section) {
         manual = section;
     }
+
+@Override
+public void showFolder(Path folderToShow) { shownFolder = Optional.of(folderToShow); }
 }

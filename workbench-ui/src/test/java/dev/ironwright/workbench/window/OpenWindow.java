@@ -239,7 +239,10 @@ final class OpenWindow implements AutoCloseable {
         return choosers.manual;
     }
 
-    /// Makes the fake folder dialog return this folder.
+    /// Returns the folder that was last shown in the file manager.
+Optional<Path> shownFolder() { return choosers.shownFolder; }
+
+/// Makes the fake folder dialog return this folder.
     void chooseFolder(Path folder) {
         Fx.run(() -> choosers.folder = Optional.of(folder));
     }

@@ -82,7 +82,8 @@ public final class CommandLineBuilder {
                 .collect(Collectors.joining(" ", programName + " " + subcommand + " ", ""));
     }
 
-    private static String shellQuoted(String argument) {
+    /// Returns an argument as one word of a shell command.
+public static String shellQuoted(String argument) {
         if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
             return argument;
         }

@@ -284,7 +284,7 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                     " If the bound is deliberate, declare it with .assume(…)"
                             + " or .assumeLastTick(…).";
             case UNSUPPORTED ->
-                    " Use --search breadth-first, or select other claims with --property.";
+                    " Set the search order to breadth-first (--search breadth-first), or select" + " other claims (--property).";
             case DEPTH, STATES, TIME, CANCELLED -> "";
         };
     }

@@ -101,7 +101,7 @@ class EditorServicesTest {
 
     @Test
     void completionProposesAccessibleTypesThatAreNotImported() {
-        assertEquals(List.of("java.math.BigInteger"), proposedImports("var n = BigInteg|"));
+        assertEquals("java.math.BigInteger", proposedImports("var n = BigInteg|").getFirst());
         assertEquals(
                 "java.util.function.Function",
                 proposedImports("Function|<Host, Host> f;").getFirst());
@@ -164,7 +164,7 @@ class EditorServicesTest {
         assertEquals("(String reason) Outcome<Toy.Host>", skip.detail());
         assertTrue(skip.doc().contains("\nreason: "), skip::doc);
         assertEquals(
-                "(Toy.Host next) Outcome.Move<Toy.Host>",
+                "(Toy.Host nextState) Outcome.Move<Toy.Host>",
                 proposals("return this.to|").stream()
                         .filter(it -> it.name().equals("to"))
                         .findFirst()

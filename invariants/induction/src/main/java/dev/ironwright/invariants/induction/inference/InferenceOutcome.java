@@ -68,8 +68,8 @@ public sealed interface InferenceOutcome {
     ///
     /// @param isComplete whether these are all reachable states
     /// @param violatedClaims the properties and lemmas that are false in one of them
-    record Exploration(
-            Instance instance, int stateCount, boolean isComplete, List<String> violatedClaims) {}
+    /// @param violation the trace to a state in which a property is false
+ record Exploration(Instance instance, int stateCount, boolean isComplete, List<String> violatedClaims, Optional<Violated> violation) {}
 
     /// A reachable state violates a property.
     record Violated(String property, Claim claimInstance, Trace trace)

@@ -235,12 +235,9 @@ public final class InvariantInferrer {
             return Optional.of(sample);
         }
         try {
-            var violation =
-                    new StateClaims(otherInstance).violation(sample.violationTrace().get().last());
-            unsafeInstances.add(
-                    toExploration(
-                            sample,
-                            violation.map(StateClaims.Violation::property).stream().toList()));
+            var trace = sample.violationTrace().get();
+ var violation = new StateClaims(otherInstance).violation(trace.last()).map(it -> new InferenceOutcome.Violated(it.property(), it.tuple(), trace));
+ unsafeInstances.add(new InferenceOutcome.Exploration(sample.instance(), sample.stateCount(), sample.isComplete(), violation.map(InferenceOutcome.Violated::property).stream().toList(), violation));
         } catch (MistakeException _) {
             // A claim fails to evaluate, so the model does not support these bounds.
         }
@@ -250,7 +247,7 @@ public final class InvariantInferrer {
     private static InferenceOutcome.Exploration toExploration(
             StateSample sample, List<String> violatedClaims) {
         return new InferenceOutcome.Exploration(
-                sample.instance(), sample.stateCount(), sample.isComplete(), violatedClaims);
+                sample.instance(), sample.stateCount(), sample.isComplete(), violatedClaims, Optional.empty());
     }
 
     /// Adapts the inferred lemmas to larger instances of the model, removes unneeded lemmas,

@@ -97,8 +97,7 @@ public record CodeGeneration(
                                 : List.<String>of();
                 yield document.writtenResult(
                         comparisonCounts,
-                        fullProject.files().size(),
-                        outputOptions.folder,
+                        GenerationResult.WrittenProject.of(fullProject, outputOptions.folder),
                         settingDifferences);
             }
             case Conformance.Different mismatches -> document.mismatchResult(mismatches);

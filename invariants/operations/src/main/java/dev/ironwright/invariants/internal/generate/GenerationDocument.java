@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import java.util.Optional;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Report;
@@ -27,10 +30,13 @@ final class GenerationDocument {
     private final List<Sentence> warnings = new ArrayList<>();
     private final Sentence verdictSentence;
     private final HandWritten editedFiles;
+private final Optional<TitledTrace> counterexample;
+private Optional<WrittenProject> writtenProject = Optional.empty();
 
     GenerationDocument(Report report, HandWritten editedFiles) {
         this.verdictSentence = new VerdictSentence(report).fullSentence();
         this.editedFiles = editedFiles;
+counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
     }
 
@@ -44,9 +50,8 @@ final class GenerationDocument {
 
     GenerationResult writtenResult(
             Conformance.Counts comparisonCounts,
-            int fileCount,
-            Path folder,
-            List<String> settingDifferences) {
+            WrittenProject project, List<String> settingDifferences) {
+writtenProject = Optional.of(project);
         if (!settingDifferences.isEmpty()) {
             out.addText(
                     Severity.CAUTION,
@@ -54,7 +59,7 @@ final class GenerationDocument {
                     "Not checked: the verdict does not cover these server settings:");
             settingDifferences.forEach(out::addDetail);
         }
-        out.addText("%s in %s".formatted(formatCount(fileCount, "file"), folder));
+        out.addText("%s in %s".formatted(formatCount(project.filePaths().size(), "file"), project.folder()));
         if (!editedFiles.isEmpty()) {
             out.addText("Edited files that were kept:");
             editedFiles.paths().forEach(out::addCode);
@@ -120,6 +125,6 @@ final class GenerationDocument {
 
     private GenerationResult buildResult(Status status, Sentence... conclusion) {
         return new GenerationResult(
-                status, new ReportDocument(out.build().body(), warnings, List.of(conclusion)));
+                status, new ReportDocument(out.build().body(), warnings, List.of(conclusion)), counterexample, writtenProject);
     }
 }

@@ -253,14 +253,13 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         if (!evidence.isMinimal()) {
             out.addWarning("the search for unnecessary lemmas did not finish");
         }
-        return Sentence.good(
-                "inductive",
+        var violationRemark = otherBoundsRemark(evidence.validationExplorations());
+ return new Sentence(violationRemark.isEmpty() ? Severity.GOOD : Severity.CAUTION, "inductive",
                 " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
                         .formatted(
                                 InductionDocument.domainQualifier(inductiveResult.domains()),
                                 TextFormat.joinWithAnd(inferenceResult.propertyNames()),
-                                TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"),
-                                otherBoundsRemark(evidence.validationExplorations()),
+                                TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"), violationRemark,
                                 TextFormat.formatDuration(inferenceResult.elapsed())));
     }
 
@@ -287,11 +286,10 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                                     TextFormat.formatCount(exploration.stateCount(), "state"),
                                     describeBounds(exploration.instance())));
         } else {
-            out.addWarning(
-                    "a reachable state at %s violates %s. Run check with these bounds to see a trace"
-                            .formatted(
-                                    describeBounds(exploration.instance()),
-                                    TextFormat.joinWithAnd(exploration.violatedClaims())));
-        }
-    }
+            out.addWarning(describeViolation(exploration) + ". Run check with these bounds to see a trace"); } }
+
+ /// Names the bounds of an exploration and the claims that it violates.
+ public static String describeViolation(InferenceOutcome.Exploration exploration) {
+   return "a reachable state at %s violates %s".formatted(describeBounds(exploration.instance()), TextFormat.joinWithAnd(exploration.violatedClaims()));
+ }
 }

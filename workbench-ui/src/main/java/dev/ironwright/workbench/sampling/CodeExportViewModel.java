@@ -1,0 +1,143 @@
+package dev.ironwright.workbench.sampling;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.run.Banner;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Generates a model's implementation in the background, and holds the verdict and what the
+/// user can do next.
+public final class CodeExportViewModel {
+
+    /// What the user can do after an export.
+    ///
+    /// @param folderWithEdits the output folder, if manual edits in it prevented the export
+    public record FollowUp(
+            Optional<WrittenProject> writtenProject,
+            Optional<DisplayedTrace> counterexample,
+            Optional<Path> folderWithEdits) {
+
+        static final FollowUp NONE = new FollowUp(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    private record Outcome(ReportDocument document, FollowUp followUp) {}
+
+    private final AnalysisViewModel analysis;
+    private final ReadOnlyObjectWrapper<FollowUp> followUp = new ReadOnlyObjectWrapper<>(FollowUp.NONE);
+    private final ReadOnlyObjectWrapper<Optional<Banner>> banner = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    CodeExportViewModel(Threads threads) {
+        analysis = new AnalysisViewModel(threads);
+        analysis.isBusy().subscribe(isBusy -> {
+            if (!isBusy && banner.get().filter(it -> it.severity() == Severity.WORKING).isPresent()) {
+                dismissBanner(); // The export crashed or was discarded.
+            }
+        });
+    }
+
+    /// The progress and the report.
+    public AnalysisViewModel analysis() {
+        return analysis;
+    }
+
+    public ReadOnlyObjectProperty<FollowUp> followUpProperty() {
+        return followUp.getReadOnlyProperty();
+    }
+
+    /// The status of the export, until a later operation or change supersedes it.
+    public ReadOnlyObjectProperty<Optional<Banner>> bannerProperty() {
+        return banner.getReadOnlyProperty();
+    }
+
+    public void dismissBanner() {
+        banner.set(Optional.empty());
+    }
+
+    void clear() {
+        analysis.clear();
+        followUp.set(FollowUp.NONE);
+        dismissBanner();
+    }
+
+    /// Generates the implementation, and writes it if it conforms to the model.
+    public void start(ConfiguredModel model, CodeGeneration.OutputOptions output) {
+        if (analysis.isBusy().get()) {
+            return;
+        }
+        followUp.set(FollowUp.NONE);
+        banner.set(Optional.of(new Banner(Severity.WORKING, "Generating the implementation of " + model.name(), "", "")));
+        analysis.startAnalysis(
+                "Generating",
+                (jobControl, onProgress) -> generate(model, output, jobControl, onProgress),
+                outcome -> {
+                    followUp.set(outcome.followUp());
+                    banner.set(Optional.of(createBanner(model, outcome)));
+                    return ReportLine.of(model, outcome.document(), output.commandLine());
+                });
+    }
+
+    private static Outcome generate(
+            ConfiguredModel model, CodeGeneration.OutputOptions output, Control jobControl, Consumer<String> onProgress) {
+        var request = new CodeGeneration(model.modelNameOrPath(), model.loadedModel(), model.checkRequest(), Set.of(), Optional.empty(), output);
+        try {
+            var result = request.run(jobControl, event -> {
+                BackgroundAnalyses.stateCountListener(onProgress).on(event);
+                if (event instanceof Progress.Ended) {
+                    onProgress.accept("Comparing the code with the model");
+                }
+            });
+            var counterexample = result.counterexample().map(it -> DisplayedTrace.of(model, it));
+            return new Outcome(result.document(), new FollowUp(result.writtenProject(), counterexample, Optional.empty()));
+        } catch (GenerationException e) {
+            return rejectedOutcome(e, output);
+        }
+    }
+
+    private static Outcome rejectedOutcome(GenerationException rejection, CodeGeneration.OutputOptions output) {
+        var reason = rejection.editedFile()
+                .map(file -> output.keepsEditedFiles()
+                        ? "you have edited %s, which the model no longer generates. Move it out of the project.".formatted(file)
+                        : "you have edited %s. Keep your edits to test them against the model, or move the file to have it regenerated.".formatted(output.folder().relativize(file)))
+                .orElse(String.valueOf(rejection.getMessage()));
+        var folderWithEdits = rejection.editedFile().filter(_ -> !output.keepsEditedFiles()).map(_ -> output.folder());
+        return new Outcome(
+                new ReportDocument(List.of(), List.of(), List.of(Sentence.bad("Nothing was written: ", reason))),
+                new FollowUp(Optional.empty(), Optional.empty(), folderWithEdits));
+    }
+
+    /// Reports the export in the headline, and the model's verdict in the detail. A violation
+    /// makes the banner red even though the project was written.
+    private static Banner createBanner(ConfiguredModel model, Outcome outcome) {
+        var conclusion = outcome.document().conclusion();
+        boolean hasFailed = conclusion.stream().anyMatch(it -> it.severity() == Severity.BAD);
+        var summary = outcome.followUp().writtenProject()
+                .map(project -> "Exported %s to %s".formatted(
+                        TextFormat.formatCount(project.filePaths().size(), "file"), project.folder().getFileName())
+                        + (hasFailed ? ", but the model fails its check" : ""))
+                .orElse("Not exported");
+        return new Banner(
+                hasFailed ? Severity.BAD : conclusion.getFirst().severity(),
+                model.name() + " · " + summary,
+                conclusion.getLast().toString(),
+                "");
+    }
+}
