@@ -1,10 +1,10 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.loader.Loader;
@@ -105,7 +105,10 @@ class FrontEndAgreementTest {
     void guiAndCommandLineBothRefuseCodeGenerationForAFailingModel(
             @TempDir Path window, @TempDir Path terminal) {
         var modelName = "lock:announces-the-next";
-        samples.codeExport().start(subject(modelName), new CodeGeneration.OutputOptions(window, false, false, ""));
+        samples.codeExport()
+                .start(
+                        subject(modelName),
+                        new CodeGeneration.OutputOptions(window, false, false, ""));
         assertAgrees(
                 samples.codeGeneration().reportLinesProperty().get(),
                 Run.of("generate", modelName, "--workers", "1", "--out", terminal.toString()));

@@ -26,17 +26,19 @@ record DesktopOpener(List<String> programs, Threads threads) {
                         }
                     }
                     throw new IOException(
-                            "Cannot open %s: no browser could be started. Set a default browser, or open this address yourself.".formatted(address));
+                            "Cannot open %s: no browser could be started. Set a default browser, or open this address yourself."
+                                    .formatted(address));
                 },
                 _ -> {});
     }
 
     private static boolean tryToOpen(String program, String address) throws InterruptedException {
         try {
-            var process = new ProcessBuilder(program, address)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            var process =
+                    new ProcessBuilder(program, address)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start();
             return !process.waitFor(STARTUP_SECONDS, TimeUnit.SECONDS) || process.exitValue() == 0;
         } catch (IOException _) {
             return false; // The program is not installed.

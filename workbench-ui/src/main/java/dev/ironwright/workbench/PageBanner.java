@@ -1,11 +1,11 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.trace.TraceViewModel;
@@ -31,15 +31,16 @@ final class PageBanner {
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claimsPage;
     private final ObservableValue<String> modelName;
-private final ObservableValue<Optional<Banner>> exportBanner;
+    private final ObservableValue<Optional<Banner>> exportBanner;
 
     PageBanner(
             ObservableValue<Page> currentPage,
             RunViewModel searchRun,
             TraceViewModel trace,
             ClaimsPageViewModel claimsPage,
-            ObservableValue<String> modelName, ObservableValue<Optional<Banner>> exportBanner) {
-this.exportBanner = exportBanner;
+            ObservableValue<String> modelName,
+            ObservableValue<Optional<Banner>> exportBanner) {
+        this.exportBanner = exportBanner;
         this.currentPage = currentPage;
         this.searchRun = searchRun;
         this.trace = trace;
@@ -56,7 +57,10 @@ this.exportBanner = exportBanner;
                 trace.displayedTraceProperty(),
                 claimsPage.rowsProperty(),
                 claimsPage.statusText(),
-                claimsPage.warningProperty(), claimsPage.inference().stateProperty(), exportBanner, modelName);
+                claimsPage.warningProperty(),
+                claimsPage.inference().stateProperty(),
+                exportBanner,
+                modelName);
     }
 
     private Optional<Banner> computeBanner() {
@@ -74,7 +78,7 @@ this.exportBanner = exportBanner;
                             .filter(claimRows -> !claimRows.isEmpty())
                             .map(this::claimsBanner);
             case SEARCH -> exportBanner.getValue();
-case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
+            case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
         };
     }
 
@@ -136,17 +140,30 @@ case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
                 claimsPage.warningProperty().get().isEmpty()
                         ? overallSeverity(claimRows)
                         : Severity.NEUTRAL;
-        var knownViolations = claimsPage.inference().violationsAtOtherBounds().stream().map(ReportLine::text).toList();
- return new Banner(severity == Severity.GOOD && !knownViolations.isEmpty() ? Severity.CAUTION : severity,
-    headline(claimRows), formatVerdictCounts(claimRows) + describeBounds(claimRows), "", knownViolations.stream().findFirst().orElse(""));
- }
+        var knownViolations =
+                claimsPage.inference().violationsAtOtherBounds().stream()
+                        .map(ReportLine::text)
+                        .toList();
+        return new Banner(
+                severity == Severity.GOOD && !knownViolations.isEmpty()
+                        ? Severity.CAUTION
+                        : severity,
+                headline(claimRows),
+                formatVerdictCounts(claimRows) + describeBounds(claimRows),
+                "",
+                knownViolations.stream().findFirst().orElse(""));
+    }
 
- /// Names the bounds of the results, and the defaults from which they differ.
- private static String describeBounds(List<ClaimRow> claimRows) {
-   return claimRows.stream().flatMap(row -> row.finding().evidence().stream())
-      .map(evidence -> evidence.subject().describeBounds())
-      .filter(bounds -> !bounds.isEmpty()).distinct().map(bounds -> " · at " + bounds).collect(Collectors.joining());
- }
+    /// Names the bounds of the results, and the defaults from which they differ.
+    private static String describeBounds(List<ClaimRow> claimRows) {
+        return claimRows.stream()
+                .flatMap(row -> row.finding().evidence().stream())
+                .map(evidence -> evidence.subject().describeBounds())
+                .filter(bounds -> !bounds.isEmpty())
+                .distinct()
+                .map(bounds -> " · at " + bounds)
+                .collect(Collectors.joining());
+    }
 
     private static Severity overallSeverity(List<ClaimRow> claimRows) {
         if (claimRows.stream().anyMatch(row -> row.finding().verdict().isFailure())) {

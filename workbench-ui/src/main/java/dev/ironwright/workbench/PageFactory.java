@@ -1,6 +1,5 @@
 package dev.ironwright.workbench;
 
-import java.util.List;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.report.diagram.ExportableContent;
@@ -21,6 +20,8 @@ import dev.ironwright.workbench.trace.TraceView;
 
 import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
+
+import java.util.List;
 
 /// Creates the pages of the main window, and connects them to its commands.
 record PageFactory(
@@ -64,12 +65,18 @@ record PageFactory(
 
     SearchView createSearchPage() {
         var tabs =
-                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, choosers, this::saveDrawing);
+                SearchTabs.createAnalysisTabs(
+                        viewModel, commands, sourceView, choosers, this::saveDrawing);
         var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
         var analyses = viewModel.analyses();
- for (var analysis : List.of(analyses.mutationTesting(), analyses.codeGeneration())) {
- analysis.isBusy().subscribe(isBusy -> { if (isBusy) { page.collapseChart(); } });
- }
+        for (var analysis : List.of(analyses.mutationTesting(), analyses.codeGeneration())) {
+            analysis.isBusy()
+                    .subscribe(isBusy -> {
+                        if (isBusy) {
+                            page.collapseChart();
+                        }
+                    });
+        }
         return page;
     }
 

@@ -53,10 +53,12 @@ final class PlatformChoosers implements FileChoosers {
     }
 
     @Override
-public void showFolder(Path folder) { openInBrowser.accept(folder.toUri().toString()); }
+    public void showFolder(Path folder) {
+        openInBrowser.accept(folder.toUri().toString());
+    }
 
-@Override
-public Optional<Path> chooseFileToOpen() {
+    @Override
+    public Optional<Path> chooseFileToOpen() {
         var chooser = fileChooser("Open a model");
         chooser.getExtensionFilters()
                 .add(

@@ -1,8 +1,7 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
-import java.util.LinkedHashMap;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -10,6 +9,7 @@ import dev.ironwright.workbench.sampling.BackgroundAnalyses;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -82,26 +82,37 @@ public final class RunActions {
 
     /// Generates the implementation into a subfolder of `parentFolder`.
     public void generateCode(Path parentFolder) {
-runIfReady(subject -> startExport(subject, DefaultFolders.generatedCodeFolder(parentFolder, subject.name()), false));
- }
+        runIfReady(subject ->
+                startExport(
+                        subject,
+                        DefaultFolders.generatedCodeFolder(parentFolder, subject.name()),
+                        false));
+    }
 
- /// Generates the implementation again, keeping manual edits that agree with the model.
- public void generateKeepingEdits(Path outputFolder) {
-   runIfReady(subject -> startExport(subject, outputFolder, true));
- }
+    /// Generates the implementation again, keeping manual edits that agree with the model.
+    public void generateKeepingEdits(Path outputFolder) {
+        runIfReady(subject -> startExport(subject, outputFolder, true));
+    }
 
- private void startExport(ConfiguredModel subject, Path outputFolder, boolean keepsEdits) {
-   var flags = new LinkedHashMap<>(Map.of("--out", outputFolder.toString()));
-   if (keepsEdits) { flags.put("--keep", ""); }
-   // The statistics and trace of an outdated search would seem to belong to the export.
-   var searchRun = workbench.searchRun();
-   if (searchRun.resultOutdatedProperty().get() && !searchRun.isRunning().get()) {
-      searchRun.clearResult();
-      workbench.trace().clear();
-   }
-   var commandLine = workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
-   analyses.codeExport().start(subject, new CodeGeneration.OutputOptions(outputFolder, keepsEdits, false, commandLine));
- }
+    private void startExport(ConfiguredModel subject, Path outputFolder, boolean keepsEdits) {
+        var flags = new LinkedHashMap<>(Map.of("--out", outputFolder.toString()));
+        if (keepsEdits) {
+            flags.put("--keep", "");
+        }
+        // The statistics and trace of an outdated search would seem to belong to the export.
+        var searchRun = workbench.searchRun();
+        if (searchRun.resultOutdatedProperty().get() && !searchRun.isRunning().get()) {
+            searchRun.clearResult();
+            workbench.trace().clear();
+        }
+        var commandLine =
+                workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
+        analyses.codeExport()
+                .start(
+                        subject,
+                        new CodeGeneration.OutputOptions(
+                                outputFolder, keepsEdits, false, commandLine));
+    }
 
     /// Reduces the trace that is shown to atomic steps.
     public void reduceTrace() {
@@ -221,8 +232,8 @@ runIfReady(subject -> startExport(subject, DefaultFolders.generatedCodeFolder(pa
             return;
         }
         workbench.pageProperty().set(page);
-analyses.codeExport().dismissBanner();
-withSavedModel(callback);
+        analyses.codeExport().dismissBanner();
+        withSavedModel(callback);
     }
 
     private void withSavedModel(Consumer<ConfiguredModel> callback) {

@@ -172,7 +172,9 @@ public final class SaveActions {
                     callback.run();
                 };
         Runnable confirmUnsavedWork =
-                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(choosers, finishClosing));
+                () ->
+                        confirmDiscardingEdits(
+                                () -> confirmDiscardingExploration(choosers, finishClosing));
         if (!workbench.searchRun().isRunning().get()) {
             confirmUnsavedWork.run();
             return;
@@ -192,18 +194,35 @@ public final class SaveActions {
     private void confirmDiscardingExploration(FileChoosers choosers, Runnable callback) {
         var showUnsavedAction = workbench.explore().scenario().findUnsavedExploration();
         if (showUnsavedAction.isEmpty()) {
-            callback.run(); return; }
- Runnable showExploration = () -> { workbench.pageProperty().set(Page.EXPLORE); showUnsavedAction.get().run(); };
- Runnable saveAndClose = () -> {
-    showExploration.run();
-    // Earlier explorations may be unsaved too.
-    workbench.explore().scenario().saveAs(choosers, () -> confirmDiscardingExploration(choosers, callback));
- };
- workbench.questions().showDialog(new Confirmation("Close without saving your exploration?",
+            callback.run();
+            return;
+        }
+        Runnable showExploration =
+                () -> {
+                    workbench.pageProperty().set(Page.EXPLORE);
+                    showUnsavedAction.get().run();
+                };
+        Runnable saveAndClose =
+                () -> {
+                    showExploration.run();
+                    // Earlier explorations may be unsaved too.
+                    workbench
+                            .explore()
+                            .scenario()
+                            .saveAs(
+                                    choosers,
+                                    () -> confirmDiscardingExploration(choosers, callback));
+                };
+        workbench
+                .questions()
+                .showDialog(
+                        new Confirmation(
+                                "Close without saving your exploration?",
                                 "Your steps and notes on the Explore page will be lost unless you"
                                         + " save them as a scenario.",
                                 List.of(
-                                        DialogChoice.nonDestructive("Save…", saveAndClose), DialogChoice.nonDestructive("Show it", showExploration),
+                                        DialogChoice.nonDestructive("Save…", saveAndClose),
+                                        DialogChoice.nonDestructive("Show it", showExploration),
                                         DialogChoice.destructive(
                                                 "Close without saving", callback))));
     }

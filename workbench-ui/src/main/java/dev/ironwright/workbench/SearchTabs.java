@@ -1,10 +1,10 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.workbench.sampling.CodeExportView;
-import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
+import dev.ironwright.workbench.sampling.CodeExportView;
+import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.source.SourceView;
 
 import javafx.scene.control.Tab;
@@ -19,7 +19,8 @@ final class SearchTabs {
     static Tab[] createAnalysisTabs(
             WorkbenchViewModel workbench,
             WorkbenchCommands commands,
-            SourceView sourceView, FileChoosers choosers,
+            SourceView sourceView,
+            FileChoosers choosers,
             Consumer<ExportableContent<?>> drawingSaver) {
         var analyses = workbench.analyses();
         return new Tab[] {
@@ -41,7 +42,12 @@ final class SearchTabs {
                         sourceView.jumpTo(location.file(), location.line(), 1);
                     }),
             AnalysisTabs.createGenerationTab(
-                    analyses.codeExport(), commands.modelCommands().generateCode(), new CodeExportView.Actions(workbench::openTrace, choosers::showFolder, workbench.runActions()::generateKeepingEdits))
+                    analyses.codeExport(),
+                    commands.modelCommands().generateCode(),
+                    new CodeExportView.Actions(
+                            workbench::openTrace,
+                            choosers::showFolder,
+                            workbench.runActions()::generateKeepingEdits))
         };
     }
 

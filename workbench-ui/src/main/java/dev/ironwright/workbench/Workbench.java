@@ -51,7 +51,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     private final WorkbenchViewModel viewModel;
     private final WorkbenchCommands commands;
     private final FileChoosers choosers;
-private final MainMenu mainMenu;
+    private final MainMenu mainMenu;
     private final SourceView sourceView;
     private final LibraryView libraryView;
     private final Supplier<TraceView> traceViewSupplier;
@@ -66,7 +66,7 @@ private final MainMenu mainMenu;
 
     public Workbench(WorkbenchViewModel viewModel, FileChoosers choosers, Appearance appearance) {
         this.viewModel = viewModel;
-this.choosers = choosers;
+        this.choosers = choosers;
         isPresenting = viewModel.explore().presentationModeProperty();
         commands =
                 new WorkbenchCommands(
@@ -178,10 +178,12 @@ this.choosers = choosers;
             event.consume();
             viewModel
                     .saveActions()
-                    .confirmClose(choosers, () -> {
-                        beforeClose.run();
-                        stage.close();
-                    });
+                    .confirmClose(
+                            choosers,
+                            () -> {
+                                beforeClose.run();
+                                stage.close();
+                            });
         });
     }
 

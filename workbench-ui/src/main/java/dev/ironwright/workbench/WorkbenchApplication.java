@@ -1,6 +1,5 @@
 package dev.ironwright.workbench;
 
-import java.util.function.Consumer;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 
@@ -31,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 
 /// The JavaFX application. Creates the main window and its services, and restores user
 /// settings.
@@ -96,12 +96,14 @@ public final class WorkbenchApplication extends Application {
     }
 
     /// Returns the function that opens an address. Windows and macOS always have a browser.
- private Consumer<String> addressOpener(Threads threads) {
-   var osName = System.getProperty("os.name", "");
-   return osName.startsWith("Windows") || osName.startsWith("Mac") ? getHostServices()::showDocument : new DesktopOpener(DesktopOpener.UNIX_PROGRAMS, threads)::open;
- }
+    private Consumer<String> addressOpener(Threads threads) {
+        var osName = System.getProperty("os.name", "");
+        return osName.startsWith("Windows") || osName.startsWith("Mac")
+                ? getHostServices()::showDocument
+                : new DesktopOpener(DesktopOpener.UNIX_PROGRAMS, threads)::open;
+    }
 
- private List<Path> classPath() {
+    private List<Path> classPath() {
         var classPathText =
                 getParameters() == null
                         ? ""

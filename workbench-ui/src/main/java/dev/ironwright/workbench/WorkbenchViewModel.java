@@ -133,7 +133,14 @@ public final class WorkbenchViewModel {
         analyses = new BackgroundAnalyses(threads);
         runActions = new RunActions(this, analyses, this::instantiateModel);
         pageBanner =
-                new PageBanner(currentPage, searchRun, trace, claims, modelTitle, analyses.codeExport().bannerProperty()).bannerBinding();
+                new PageBanner(
+                                currentPage,
+                                searchRun,
+                                trace,
+                                claims,
+                                modelTitle,
+                                analyses.codeExport().bannerProperty())
+                        .bannerBinding();
         claimActions =
                 new ClaimActions(
                         claims,
@@ -153,8 +160,8 @@ public final class WorkbenchViewModel {
         form.commandLine()
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
-claims.markOutdated();
-analyses.codeExport().dismissBanner();
+                    claims.markOutdated();
+                    analyses.codeExport().dismissBanner();
                 });
     }
 
@@ -354,7 +361,7 @@ analyses.codeExport().dismissBanner();
         switch (state) {
             case CompilationState.Ready(var model) -> {
                 analyses.codeExport().dismissBanner();
-form.showModel(model);
+                form.showModel(model);
                 claims.showClaims(model);
                 if (currentPage.get() == Page.EXPLORE) {
                     manualExploration.beginIfNeeded();
@@ -369,13 +376,15 @@ form.showModel(model);
     private void onDirtyChanged(boolean isDirty) {
         if (isDirty) {
             searchRun.markOutdated();
-analyses.codeExport().dismissBanner();
+            analyses.codeExport().dismissBanner();
             claims.markOutdated();
         }
     }
 
     private void onRunStateChanged(RunState state) {
-if (state.isRunning()) { analyses.codeExport().dismissBanner(); }
+        if (state.isRunning()) {
+            analyses.codeExport().dismissBanner();
+        }
         if (!(state instanceof RunState.Finished(var subject, var report, _))) {
             return;
         }

@@ -19,7 +19,9 @@ class DesktopOpenerTest {
 
     private static List<Throwable> failuresWith(String... programs) {
         var failures = new ArrayList<Throwable>();
-        new DesktopOpener(List.of(programs), new Threads(Runnable::run, Runnable::run, failures::add)).open(ADDRESS);
+        new DesktopOpener(
+                        List.of(programs), new Threads(Runnable::run, Runnable::run, failures::add))
+                .open(ADDRESS);
         return failures;
     }
 

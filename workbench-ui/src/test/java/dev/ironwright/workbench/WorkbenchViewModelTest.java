@@ -1,15 +1,14 @@
 package dev.ironwright.workbench;
 
-import java.util.Optional;
-import dev.ironwright.protocols.Network;
-import dev.ironwright.explorer.Order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
@@ -31,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 class WorkbenchViewModelTest {
 
@@ -61,19 +61,20 @@ class WorkbenchViewModelTest {
     }
 
     @Test
- void searchOrderAndNetworkStayWithTheirModel() {
-   open("lock");
-   window.form().options().strategy().orderProperty().set(Order.SYMBOLIC);
-   window.form().options().networkProperty().set(Optional.of(Network.ORDERED_LOSSY));
-   var lockCommand = window.form().commandLine().get();
-   open("die-hard");
-   assertEquals("./ironwright check die-hard", window.form().commandLine().get());
-   open("lock");
-   assertEquals(lockCommand, window.form().commandLine().get());
-   assertTrue(lockCommand.contains("--search symbolic"), lockCommand);
- }
+    void searchOrderAndNetworkStayWithTheirModel() {
+        open("lock");
+        window.form().options().strategy().orderProperty().set(Order.SYMBOLIC);
+        window.form().options().networkProperty().set(Optional.of(Network.ORDERED_LOSSY));
+        var lockCommand = window.form().commandLine().get();
+        open("die-hard");
+        assertEquals("./ironwright check die-hard", window.form().commandLine().get());
+        open("lock");
+        assertEquals(lockCommand, window.form().commandLine().get());
+        assertTrue(lockCommand.contains("--search symbolic"), lockCommand);
+    }
 
- @Test void violationSwitchesToTheTracePage() {
+    @Test
+    void violationSwitchesToTheTracePage() {
         open("lock");
         window.startSearch();
         assertEquals(Page.SEARCH, window.pageProperty().get());

@@ -29,7 +29,13 @@ record ModelOptions(
     static void resetIn(OptionsViewModel options) {
         var defaults = Plan.DEFAULT;
         options.strategy().setDefaultOrder(defaults.order());
-        new ModelOptions(defaults.order(), defaults.symmetry(), defaults.partialOrder(), Optional.empty(), "").applyTo(options);
+        new ModelOptions(
+                        defaults.order(),
+                        defaults.symmetry(),
+                        defaults.partialOrder(),
+                        Optional.empty(),
+                        "")
+                .applyTo(options);
     }
 
     void applyTo(OptionsViewModel options) {

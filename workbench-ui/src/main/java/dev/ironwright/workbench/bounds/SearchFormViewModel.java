@@ -40,7 +40,7 @@ public final class SearchFormViewModel {
     private final ObservableValue<String> modelNameOrPath;
     private final Map<String, SavedInput> savedInputsByModel = new HashMap<>();
     private final Map<String, ModelOptions> savedOptionsByModel = new HashMap<>();
-private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
+    private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
     private boolean isFormFilled;
 
     /// The bounds and deselected claims that are restored when a model is reopened.
@@ -93,9 +93,10 @@ private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(
             savedInputsByModel.put(
                     modelNameOrPath.getValue(),
                     new SavedInput(bounds.textsByBound(), claimSelection.deselectedNames()));
- savedOptionsByModel.put(modelNameOrPath.getValue(), ModelOptions.of(options));
- ModelOptions.resetIn(options);
- } isFormFilled = false;
+            savedOptionsByModel.put(modelNameOrPath.getValue(), ModelOptions.of(options));
+            ModelOptions.resetIn(options);
+        }
+        isFormFilled = false;
     }
 
     /// Uses an instance's bounds when its model is next opened, instead of any entered earlier.
@@ -130,7 +131,8 @@ private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(
         boolean prefersSymbolicSearch = model.variant().filter(Variant::symbolic).isPresent();
         options.strategy()
                 .setDefaultOrder(prefersSymbolicSearch ? Order.SYMBOLIC : Plan.DEFAULT.order());
- Optional.ofNullable(savedOptionsByModel.remove(modelNameOrPath.getValue())).ifPresent(savedOptions -> savedOptions.applyTo(options));
+        Optional.ofNullable(savedOptionsByModel.remove(modelNameOrPath.getValue()))
+                .ifPresent(savedOptions -> savedOptions.applyTo(options));
     }
 
     /// Empties the form, unless an earlier version of the same model has filled it.

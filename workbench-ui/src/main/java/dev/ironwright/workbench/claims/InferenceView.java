@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.claims;
 
-import java.util.ArrayList;
-import javafx.scene.control.CheckBox;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -14,6 +12,7 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TitledPane;
 import javafx.scene.layout.FlowPane;
@@ -21,6 +20,7 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -31,8 +31,8 @@ public final class InferenceView extends ScrollPane {
     private final VBox resultBox = new VBox(6);
     private final Consumer<DisplayedTrace> openTrace;
     private final Button insertButton;
-private final InferenceViewModel model;
-private final List<CheckBox> lemmaCheckBoxes = new ArrayList<>();
+    private final InferenceViewModel model;
+    private final List<CheckBox> lemmaCheckBoxes = new ArrayList<>();
     private final ObservableBooleanValue isSourceEditable;
 
     /// @param startInference starts an inference for the open model
@@ -46,7 +46,7 @@ private final List<CheckBox> lemmaCheckBoxes = new ArrayList<>();
             ObservableBooleanValue isSourceEditable,
             Consumer<DisplayedTrace> openTrace) {
         this.model = model;
-this.openTrace = openTrace;
+        this.openTrace = openTrace;
         this.isSourceEditable = isSourceEditable;
         var inferButton =
                 Buttons.labelledButton(
@@ -72,7 +72,9 @@ this.openTrace = openTrace;
                 .disableProperty()
                 .bind(
                         Bindings.createBooleanBinding(
-                                () -> model.selectedLemmas().isEmpty() || !isSourceEditable.get(), model.stateProperty(), model.selectedLemmaNames(),
+                                () -> model.selectedLemmas().isEmpty() || !isSourceEditable.get(),
+                                model.stateProperty(),
+                                model.selectedLemmaNames(),
                                 isSourceEditable));
         var content =
                 new VBox(
@@ -93,7 +95,7 @@ this.openTrace = openTrace;
 
     private void showState(State state) {
         resultBox.getChildren().clear();
-lemmaCheckBoxes.clear();
+        lemmaCheckBoxes.clear();
         switch (state) {
             case State.Idle _ ->
                     addText(
@@ -110,18 +112,33 @@ lemmaCheckBoxes.clear();
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         var document = new InferenceDocument(result);
         var violationLines = model.violationsAtOtherBounds();
- // The warnings with traces replace those that refer to the command line.
- var summaryViews = ReportLine.of(subject, document.summaryReport()).stream()
-    .filter(line -> violationLines.stream().noneMatch(it -> line.text().startsWith(it.text())))
-    .map(line -> new ReportLineView(line, openTrace)).toList();
- resultBox.getChildren().add(summaryViews.getFirst());
- violationLines.forEach(line -> resultBox.getChildren().add(new ReportLineView(line, openTrace)));
- if (!result.lemmas().isEmpty()) {
-   if (!violationLines.isEmpty()) {
-      addText("Fix this violation before you insert lemmas. At those bounds, a lemma may fail first and hide the bug.", "why-text");
-   }
-   resultBox.getChildren().add(new FlowPane(8, 6, createSelectionLink("Select all", true), createSelectionLink("Select none", false)));
- }
+        // The warnings with traces replace those that refer to the command line.
+        var summaryViews =
+                ReportLine.of(subject, document.summaryReport()).stream()
+                        .filter(line ->
+                                violationLines.stream()
+                                        .noneMatch(it -> line.text().startsWith(it.text())))
+                        .map(line -> new ReportLineView(line, openTrace))
+                        .toList();
+        resultBox.getChildren().add(summaryViews.getFirst());
+        violationLines.forEach(
+                line -> resultBox.getChildren().add(new ReportLineView(line, openTrace)));
+        if (!result.lemmas().isEmpty()) {
+            if (!violationLines.isEmpty()) {
+                addText(
+                        "Fix this violation before you insert lemmas. At those bounds, a lemma may"
+                                + " fail first and hide the bug.",
+                        "why-text");
+            }
+            resultBox
+                    .getChildren()
+                    .add(
+                            new FlowPane(
+                                    8,
+                                    6,
+                                    createSelectionLink("Select all", true),
+                                    createSelectionLink("Select none", false)));
+        }
         if (!result.lemmas().isEmpty() && !isSourceEditable.get()) {
             addText(
                     "To insert the lemmas into a built-in protocol, first save a copy on the Model"
@@ -133,7 +150,7 @@ lemmaCheckBoxes.clear();
             detailsBox.getChildren().setAll(createLineViews(subject, document.lemmaReport(lemma)));
             var lemmaPane = new TitledPane(lemma.name(), detailsBox);
             lemmaPane.setGraphic(createLemmaCheckBox(lemma.name()));
-lemmaPane.setMnemonicParsing(false);
+            lemmaPane.setMnemonicParsing(false);
             lemmaPane.setAnimated(false);
             lemmaPane.setMinWidth(0);
             lemmaPane.setExpanded(lemma.equals(result.lemmas().getFirst()));
@@ -145,22 +162,28 @@ lemmaPane.setMnemonicParsing(false);
     }
 
     private Button createSelectionLink(String text, boolean isSelected) {
-   return Buttons.linkButton(text, () -> lemmaCheckBoxes.forEach(it -> it.setSelected(isSelected)));
- }
+        return Buttons.linkButton(
+                text, () -> lemmaCheckBoxes.forEach(it -> it.setSelected(isSelected)));
+    }
 
- private CheckBox createLemmaCheckBox(String lemmaName) {
-   var checkBox = new CheckBox();
-   checkBox.setAccessibleText("Insert " + lemmaName);
-   var selectedNames = model.selectedLemmaNames();
-   checkBox.setSelected(selectedNames.contains(lemmaName));
-   checkBox.selectedProperty().subscribe(isSelected -> {
-      if (isSelected) { selectedNames.add(lemmaName); } else { selectedNames.remove(lemmaName); }
-   });
-   lemmaCheckBoxes.add(checkBox);
-   return checkBox;
- }
+    private CheckBox createLemmaCheckBox(String lemmaName) {
+        var checkBox = new CheckBox();
+        checkBox.setAccessibleText("Insert " + lemmaName);
+        var selectedNames = model.selectedLemmaNames();
+        checkBox.setSelected(selectedNames.contains(lemmaName));
+        checkBox.selectedProperty()
+                .subscribe(isSelected -> {
+                    if (isSelected) {
+                        selectedNames.add(lemmaName);
+                    } else {
+                        selectedNames.remove(lemmaName);
+                    }
+                });
+        lemmaCheckBoxes.add(checkBox);
+        return checkBox;
+    }
 
- private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {
+    private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {
         return ReportLine.of(subject, document).stream()
                 .map(line -> new ReportLineView(line, openTrace))
                 .toList();

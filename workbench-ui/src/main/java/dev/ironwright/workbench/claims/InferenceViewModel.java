@@ -1,25 +1,25 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.induct.InferenceDocument;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.explorer.Verdict;
-import java.util.Optional;
-import javafx.collections.ObservableSet;
-import javafx.collections.FXCollections;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
+import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableSet;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Infers, in the background, lemmas that make the selected invariants inductive.
 public final class InferenceViewModel {
@@ -34,7 +34,7 @@ public final class InferenceViewModel {
 
     private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
 
- /// The status of the inference.
+    /// The status of the inference.
     public sealed interface State {
         /// No inference has been started.
         record Idle() implements State {}
@@ -91,39 +91,56 @@ public final class InferenceViewModel {
     }
 
     /// The names of the lemmas to insert.
- public ObservableSet<String> selectedLemmaNames() { return selectedLemmaNames; }
+    public ObservableSet<String> selectedLemmaNames() {
+        return selectedLemmaNames;
+    }
 
- public List<InferenceOutcome.InferredLemma> selectedLemmas() {
-   return lemmas().stream().filter(lemma -> selectedLemmaNames.contains(lemma.name())).toList();
- }
+    public List<InferenceOutcome.InferredLemma> selectedLemmas() {
+        return lemmas().stream()
+                .filter(lemma -> selectedLemmaNames.contains(lemma.name()))
+                .toList();
+    }
 
- /// Returns a warning with a trace for each instance in which the inference found a property
- /// to be false.
- public List<ReportLine> violationsAtOtherBounds() {
-   return state.get() instanceof State.Finished(var subject, var result)
-      ? result.unsafeExplorations().stream().flatMap(exploration -> violationLine(subject, exploration).stream()).toList()
-      : List.of();
- }
+    /// Returns a warning with a trace for each instance in which the inference found a property
+    /// to be false.
+    public List<ReportLine> violationsAtOtherBounds() {
+        return state.get() instanceof State.Finished(var subject, var result)
+                ? result.unsafeExplorations().stream()
+                        .flatMap(exploration -> violationLine(subject, exploration).stream())
+                        .toList()
+                : List.of();
+    }
 
- private static Optional<ReportLine> violationLine(ConfiguredModel subject, InferenceOutcome.Exploration exploration) {
-   return exploration.violation()
-      .map(it -> new Verdict.Violated(it.property(), it.claimInstance(), it.trace()))
-      .map(verdict -> new ReportLine(ReportLine.Style.CAUTION, "Warning: " + InferenceDocument.describeViolation(exploration) + ".", DisplayedTrace.of(subject.atBoundsOf(exploration.instance()), verdict), Optional.empty()));
- }
+    private static Optional<ReportLine> violationLine(
+            ConfiguredModel subject, InferenceOutcome.Exploration exploration) {
+        return exploration
+                .violation()
+                .map(it -> new Verdict.Violated(it.property(), it.claimInstance(), it.trace()))
+                .map(verdict ->
+                        new ReportLine(
+                                ReportLine.Style.CAUTION,
+                                "Warning: "
+                                        + InferenceDocument.describeViolation(exploration)
+                                        + ".",
+                                DisplayedTrace.of(
+                                        subject.atBoundsOf(exploration.instance()), verdict),
+                                Optional.empty()));
+    }
 
- /// Selects the lemmas that are not known to be false. If a property is violated at other
- /// bounds, none is selected, because a lemma would then fail first and hide that bug.
- private void showResult(ConfiguredModel subject, InferenceResult result) {
-   selectedLemmaNames.clear();
-   var unsafeExplorations = result.unsafeExplorations();
-   if (unsafeExplorations.stream().allMatch(it -> it.violation().isEmpty())) {
-      result.lemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
-      unsafeExplorations.forEach(it -> it.violatedClaims().forEach(selectedLemmaNames::remove));
-   }
-   state.set(new State.Finished(subject, result));
- }
+    /// Selects the lemmas that are not known to be false. If a property is violated at other
+    /// bounds, none is selected, because a lemma would then fail first and hide that bug.
+    private void showResult(ConfiguredModel subject, InferenceResult result) {
+        selectedLemmaNames.clear();
+        var unsafeExplorations = result.unsafeExplorations();
+        if (unsafeExplorations.stream().allMatch(it -> it.violation().isEmpty())) {
+            result.lemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
+            unsafeExplorations.forEach(
+                    it -> it.violatedClaims().forEach(selectedLemmaNames::remove));
+        }
+        state.set(new State.Finished(subject, result));
+    }
 
- public void inferLemmas(ConfiguredModel subject) {
+    public void inferLemmas(ConfiguredModel subject) {
         if (isBusy.get()) {
             return;
         }

@@ -56,7 +56,11 @@ public record ReportLine(
                                         (label.isEmpty() ? "" : label + ": ")
                                                 + String.join(" · ", items)));
                 case DocumentBlock.Code codeBlock -> lines.add(of(Style.CODE, codeBlock.text()));
-                case DocumentBlock.FullTrace(var text, var instance, var trace) -> lines.add(withTrace(text, DisplayedTrace.of(subject.atBoundsOf(instance), trace)));
+                case DocumentBlock.FullTrace(var text, var instance, var trace) ->
+                        lines.add(
+                                withTrace(
+                                        text,
+                                        DisplayedTrace.of(subject.atBoundsOf(instance), trace)));
                 case DocumentBlock.TraceLink(var _, var text, var trace) ->
                         lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
                 case DocumentBlock.Table _, DocumentBlock.HistoryTimeline _ ->

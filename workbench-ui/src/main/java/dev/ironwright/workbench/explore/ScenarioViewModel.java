@@ -372,10 +372,12 @@ public final class ScenarioViewModel {
     }
 
     /// Prompts for a file, and saves the tree there.
-    public void saveAs(FileChoosers fileChoosers) { saveAs(fileChoosers, () -> {}); }
+    public void saveAs(FileChoosers fileChoosers) {
+        saveAs(fileChoosers, () -> {});
+    }
 
- /// Like [#saveAs(FileChoosers)], and runs `onSaved` once the file is written.
- public void saveAs(FileChoosers fileChoosers, Runnable onSaved) {
+    /// Like [#saveAs(FileChoosers)], and runs `onSaved` once the file is written.
+    public void saveAs(FileChoosers fileChoosers, Runnable onSaved) {
         var fileName =
                 title.get()
                         .toLowerCase(Locale.ROOT)
@@ -399,9 +401,11 @@ public final class ScenarioViewModel {
     /// Writes the whole tree to a file, as a scenario of the current path.
     ///
     /// @param chooseAnotherFile asks for another file, when this one should not be replaced
-    public void save(Path file, Runnable chooseAnotherFile) { save(file, chooseAnotherFile, () -> {}); }
+    public void save(Path file, Runnable chooseAnotherFile) {
+        save(file, chooseAnotherFile, () -> {});
+    }
 
-private void save(Path file, Runnable chooseAnotherFile, Runnable onSaved) {
+    private void save(Path file, Runnable chooseAnotherFile, Runnable onSaved) {
         exploreViewModel
                 .sessionProperty()
                 .get()
@@ -412,7 +416,11 @@ private void save(Path file, Runnable chooseAnotherFile, Runnable onSaved) {
                                         exportWriter.writeTexts(
                                                 Map.of(file, scenarioText),
                                                 new ExportWriter.WriteCallbacks(
-                                                        () -> markSaved(file, session.tree(), onSaved),
+                                                        () ->
+                                                                markSaved(
+                                                                        file,
+                                                                        session.tree(),
+                                                                        onSaved),
                                                         this::showSaveError,
                                                         chooseAnotherFile)),
                                 this::showSaveError));
@@ -423,7 +431,7 @@ private void save(Path file, Runnable chooseAnotherFile, Runnable onSaved) {
         baseCommandLine = "";
         commandLine.set(new CommandLineBuilder("scenario").addArgument(file.toString()).toString());
         statusMessage.set("Saved: " + file);
-onSaved.run();
+        onSaved.run();
     }
 
     private void showSaveError(Throwable failure) {

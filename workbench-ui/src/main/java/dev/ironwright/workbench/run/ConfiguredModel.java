@@ -1,8 +1,5 @@
 package dev.ironwright.workbench.run;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
-import java.util.stream.Collectors;
-import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Trace;
@@ -10,11 +7,14 @@ import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The input to a search: a model instance, its search plan and the equivalent command line.
 ///
@@ -46,22 +46,36 @@ public record ConfiguredModel(
     }
 
     /// Returns this model at the bounds of another instance, which has no command line.
- public ConfiguredModel atBoundsOf(Instance otherInstance) {
-   return otherInstance.bounds().equals(instance.bounds()) ? this : new ConfiguredModel(modelNameOrPath, loadedModel, otherInstance, searchPlan, "");
- }
+    public ConfiguredModel atBoundsOf(Instance otherInstance) {
+        return otherInstance.bounds().equals(instance.bounds())
+                ? this
+                : new ConfiguredModel(modelNameOrPath, loadedModel, otherInstance, searchPlan, "");
+    }
 
- /// Returns the bounds, such as `hosts=2 (default 3) rounds=4`.
- public String describeBounds() {
-   var defaultValues = instance.model().bounds().bounds().stream().collect(Collectors.toMap(BoundsType.Bound::name, bound -> bound.parse(bound.initial())));
-   return ModelDescriptions.boundValues(instance).entrySet().stream()
-      .map(bound -> {
-          var defaultValue = defaultValues.getOrDefault(bound.getKey(), bound.getValue());
-          return bound.getKey() + "=" + ModelDescriptions.formatBoundValue(bound.getValue())
-             + (defaultValue.equals(bound.getValue()) ? "" : " (default " + ModelDescriptions.formatBoundValue(defaultValue) + ")");
-      }).collect(Collectors.joining(" "));
- }
+    /// Returns the bounds, such as `hosts=2 (default 3) rounds=4`.
+    public String describeBounds() {
+        var defaultValues =
+                instance.model().bounds().bounds().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        BoundsType.Bound::name,
+                                        bound -> bound.parse(bound.initial())));
+        return ModelDescriptions.boundValues(instance).entrySet().stream()
+                .map(bound -> {
+                    var defaultValue = defaultValues.getOrDefault(bound.getKey(), bound.getValue());
+                    return bound.getKey()
+                            + "="
+                            + ModelDescriptions.formatBoundValue(bound.getValue())
+                            + (defaultValue.equals(bound.getValue())
+                                    ? ""
+                                    : " (default "
+                                            + ModelDescriptions.formatBoundValue(defaultValue)
+                                            + ")");
+                })
+                .collect(Collectors.joining(" "));
+    }
 
- /// Returns the subject of a search from the end of an execution. Liveness claims and
+    /// Returns the subject of a search from the end of an execution. Liveness claims and
     /// symmetry reduction are omitted, because both require starting from the initial states.
     ///
     /// @param basePlan the plan for a search from the initial states

@@ -68,7 +68,10 @@ public record CoverageRow(
         return skipCountsByReason.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .map(reasonCount ->
-                        "%s (%s)".formatted(reasonCount.getKey(), TextFormat.formatCount(reasonCount.getValue(), "time")))
+                        "%s (%s)"
+                                .formatted(
+                                        reasonCount.getKey(),
+                                        TextFormat.formatCount(reasonCount.getValue(), "time")))
                 .collect(Collectors.joining(" · "));
     }
 }

@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.sampling;
 
-import javafx.scene.Node;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
@@ -9,6 +8,7 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -92,7 +92,9 @@ public final class AnalysisTabs {
 
     /// Creates the tab for code generation.
     public static Tab createGenerationTab(
-            CodeExportViewModel viewModel, Command generateCommand, CodeExportView.Actions actions) {
+            CodeExportViewModel viewModel,
+            Command generateCommand,
+            CodeExportView.Actions actions) {
         var placeholder =
                 new PlaceholderPane(
                         Feather.PACKAGE,
@@ -100,8 +102,12 @@ public final class AnalysisTabs {
                         "Generates a Maven project and tests it against every"
                                 + " explored transition before saving it.");
         var header = new HBox(8, createButton(generateCommand, "generate"));
-        var reportView = new AnalysisView(viewModel.analysis(), header, placeholder, actions.openTrace());
- return createTab("Implementation", new CodeExportView(viewModel, header, reportView, actions), viewModel.analysis());
+        var reportView =
+                new AnalysisView(viewModel.analysis(), header, placeholder, actions.openTrace());
+        return createTab(
+                "Implementation",
+                new CodeExportView(viewModel, header, reportView, actions),
+                viewModel.analysis());
     }
 
     /// Creates the tab that reduces a trace to atomic steps.
@@ -120,8 +126,7 @@ public final class AnalysisTabs {
                 "Atomic", new AnalysisView(viewModel, header, placeholder, onOpenTrace), viewModel);
     }
 
-    private static Tab createTab(
-            String name, Node analysisView, AnalysisViewModel viewModel) {
+    private static Tab createTab(String name, Node analysisView, AnalysisViewModel viewModel) {
         var tab = new Tab(name, analysisView);
         viewModel
                 .isBusy()

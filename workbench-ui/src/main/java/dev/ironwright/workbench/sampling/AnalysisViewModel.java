@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.sampling;
 
-import java.util.function.Function;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -12,6 +11,7 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
 import java.util.List;
+import java.util.function.Function;
 
 /// Runs one cancellable analysis in the background and holds its progress and report.
 public final class AnalysisViewModel {
@@ -47,13 +47,16 @@ public final class AnalysisViewModel {
     public void startAnalysis(
             String initialMessage,
             BackgroundJob.CancellableWork<String, List<ReportLine>> analysisWork) {
- startAnalysis(initialMessage, analysisWork, lines -> lines);
- }
+        startAnalysis(initialMessage, analysisWork, lines -> lines);
+    }
 
- /// Starts an analysis whose result is more than its report, unless one is running.
- ///
- /// @param onResult receives the result on the JavaFX thread, and returns the report
- <R> void startAnalysis(String initialMessage, BackgroundJob.CancellableWork<String, R> analysisWork, Function<R, List<ReportLine>> onResult) {
+    /// Starts an analysis whose result is more than its report, unless one is running.
+    ///
+    /// @param onResult receives the result on the JavaFX thread, and returns the report
+    <R> void startAnalysis(
+            String initialMessage,
+            BackgroundJob.CancellableWork<String, R> analysisWork,
+            Function<R, List<ReportLine>> onResult) {
         if (isBusy.get()) {
             return;
         }

@@ -5,7 +5,6 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
@@ -22,10 +21,8 @@ import javafx.beans.property.ReadOnlyListWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -64,9 +61,12 @@ public final class BackgroundAnalyses {
     }
 
     public AnalysisViewModel codeGeneration() {
-        return codeExport.analysis(); }
+        return codeExport.analysis();
+    }
 
-public CodeExportViewModel codeExport() { return codeExport; }
+    public CodeExportViewModel codeExport() {
+        return codeExport;
+    }
 
     public AnalysisViewModel traceReduction() {
         return traceReduction;

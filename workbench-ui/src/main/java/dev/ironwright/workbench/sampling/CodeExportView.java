@@ -30,13 +30,17 @@ public final class CodeExportView extends SplitPane {
     /// The operations that can follow an export.
     ///
     /// @param keepEdits exports to a folder again, keeping the manual edits in it
-    public record Actions(Consumer<DisplayedTrace> openTrace, Consumer<Path> openFolder, Consumer<Path> keepEdits) {}
+    public record Actions(
+            Consumer<DisplayedTrace> openTrace,
+            Consumer<Path> openFolder,
+            Consumer<Path> keepEdits) {}
 
     private final HBox buttonRow = new HBox(8);
     private final Actions actions;
 
     /// @param header the row of controls above the report, to which this view adds its buttons
-    CodeExportView(CodeExportViewModel viewModel, HBox header, AnalysisView reportView, Actions actions) {
+    CodeExportView(
+            CodeExportViewModel viewModel, HBox header, AnalysisView reportView, Actions actions) {
         super(reportView);
         this.actions = actions;
         header.getChildren().add(buttonRow);
@@ -46,20 +50,41 @@ public final class CodeExportView extends SplitPane {
     private void showFollowUp(FollowUp followUp) {
         buttonRow.getChildren().clear();
         getItems().remove(1, getItems().size());
-        followUp.folderWithEdits().ifPresent(folder ->
-                addButton("keep-edits", Buttons.labelledButton(Feather.EDIT, "Keep my edits",
-                        "Test the edited files against the model, and regenerate only the others",
-                        () -> actions.keepEdits().accept(folder))).getStyleClass().add(Styles.ACCENT));
-        followUp.counterexample().ifPresent(trace ->
-                addButton("export-trace", Buttons.labelledButton(Feather.GIT_COMMIT, "Open the trace",
-                        "Show how the model fails its check",
-                        () -> actions.openTrace().accept(trace))).getStyleClass().add(Styles.ACCENT));
-        followUp.writtenProject().ifPresent(project -> {
-            addButton("export-folder", Buttons.labelledButton(Feather.FOLDER, "Open the folder",
-                    project.folder().toString(), () -> actions.openFolder().accept(project.folder())));
-            getItems().add(createProjectPane(project));
-            Panes.setInitialDividers(this, 0.55);
-        });
+        followUp.folderWithEdits()
+                .ifPresent(folder ->
+                        addButton(
+                                        "keep-edits",
+                                        Buttons.labelledButton(
+                                                Feather.EDIT,
+                                                "Keep my edits",
+                                                "Test the edited files against the model, and"
+                                                        + " regenerate only the others",
+                                                () -> actions.keepEdits().accept(folder)))
+                                .getStyleClass()
+                                .add(Styles.ACCENT));
+        followUp.counterexample()
+                .ifPresent(trace ->
+                        addButton(
+                                        "export-trace",
+                                        Buttons.labelledButton(
+                                                Feather.GIT_COMMIT,
+                                                "Open the trace",
+                                                "Show how the model fails its check",
+                                                () -> actions.openTrace().accept(trace)))
+                                .getStyleClass()
+                                .add(Styles.ACCENT));
+        followUp.writtenProject()
+                .ifPresent(project -> {
+                    addButton(
+                            "export-folder",
+                            Buttons.labelledButton(
+                                    Feather.FOLDER,
+                                    "Open the folder",
+                                    project.folder().toString(),
+                                    () -> actions.openFolder().accept(project.folder())));
+                    getItems().add(createProjectPane(project));
+                    Panes.setInitialDividers(this, 0.55);
+                });
     }
 
     private Button addButton(String id, Button button) {
@@ -69,20 +94,24 @@ public final class CodeExportView extends SplitPane {
     }
 
     private static VBox createProjectPane(WrittenProject project) {
-        var commandsField = CopyableTextField.multiLine(
-                new SimpleStringProperty(String.join("\n", project.nextCommands())),
-                "Run these in a terminal. They need JDK 25 and Maven; README.md explains the rest.");
+        var commandsField =
+                CopyableTextField.multiLine(
+                        new SimpleStringProperty(String.join("\n", project.nextCommands())),
+                        "Run these in a terminal. They need JDK 25 and Maven; README.md explains"
+                                + " the rest.");
         commandsField.setId("export-commands");
         var fileList = new ListView<>(FXCollections.observableArrayList(project.filePaths()));
         fileList.setId("export-files");
         fileList.setAccessibleText("Exported files");
         fileList.getStyleClass().add(Styles.DENSE);
         VBox.setVgrow(fileList, Priority.ALWAYS);
-        var pane = new VBox(
-                Panes.headingLabel("Next commands"),
-                commandsField,
-                Panes.headingLabel(TextFormat.formatCount(project.filePaths().size(), "file")),
-                fileList);
+        var pane =
+                new VBox(
+                        Panes.headingLabel("Next commands"),
+                        commandsField,
+                        Panes.headingLabel(
+                                TextFormat.formatCount(project.filePaths().size(), "file")),
+                        fileList);
         pane.getStyleClass().add("told-lines");
         return pane;
     }

@@ -36,22 +36,29 @@ public final class CodeExportViewModel {
             Optional<DisplayedTrace> counterexample,
             Optional<Path> folderWithEdits) {
 
-        static final FollowUp NONE = new FollowUp(Optional.empty(), Optional.empty(), Optional.empty());
+        static final FollowUp NONE =
+                new FollowUp(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private record Outcome(ReportDocument document, FollowUp followUp) {}
 
     private final AnalysisViewModel analysis;
-    private final ReadOnlyObjectWrapper<FollowUp> followUp = new ReadOnlyObjectWrapper<>(FollowUp.NONE);
-    private final ReadOnlyObjectWrapper<Optional<Banner>> banner = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<FollowUp> followUp =
+            new ReadOnlyObjectWrapper<>(FollowUp.NONE);
+    private final ReadOnlyObjectWrapper<Optional<Banner>> banner =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
 
     CodeExportViewModel(Threads threads) {
         analysis = new AnalysisViewModel(threads);
-        analysis.isBusy().subscribe(isBusy -> {
-            if (!isBusy && banner.get().filter(it -> it.severity() == Severity.WORKING).isPresent()) {
-                dismissBanner(); // The export crashed or was discarded.
-            }
-        });
+        analysis.isBusy()
+                .subscribe(isBusy -> {
+                    if (!isBusy
+                            && banner.get()
+                                    .filter(it -> it.severity() == Severity.WORKING)
+                                    .isPresent()) {
+                        dismissBanner(); // The export crashed or was discarded.
+                    }
+                });
     }
 
     /// The progress and the report.
@@ -84,7 +91,13 @@ public final class CodeExportViewModel {
             return;
         }
         followUp.set(FollowUp.NONE);
-        banner.set(Optional.of(new Banner(Severity.WORKING, "Generating the implementation of " + model.name(), "", "")));
+        banner.set(
+                Optional.of(
+                        new Banner(
+                                Severity.WORKING,
+                                "Generating the implementation of " + model.name(),
+                                "",
+                                "")));
         analysis.startAnalysis(
                 "Generating",
                 (jobControl, onProgress) -> generate(model, output, jobControl, onProgress),
@@ -96,31 +109,59 @@ public final class CodeExportViewModel {
     }
 
     private static Outcome generate(
-            ConfiguredModel model, CodeGeneration.OutputOptions output, Control jobControl, Consumer<String> onProgress) {
-        var request = new CodeGeneration(model.modelNameOrPath(), model.loadedModel(), model.checkRequest(), Set.of(), Optional.empty(), output);
+            ConfiguredModel model,
+            CodeGeneration.OutputOptions output,
+            Control jobControl,
+            Consumer<String> onProgress) {
+        var request =
+                new CodeGeneration(
+                        model.modelNameOrPath(),
+                        model.loadedModel(),
+                        model.checkRequest(),
+                        Set.of(),
+                        Optional.empty(),
+                        output);
         try {
-            var result = request.run(jobControl, event -> {
-                BackgroundAnalyses.stateCountListener(onProgress).on(event);
-                if (event instanceof Progress.Ended) {
-                    onProgress.accept("Comparing the code with the model");
-                }
-            });
+            var result =
+                    request.run(
+                            jobControl,
+                            event -> {
+                                BackgroundAnalyses.stateCountListener(onProgress).on(event);
+                                if (event instanceof Progress.Ended) {
+                                    onProgress.accept("Comparing the code with the model");
+                                }
+                            });
             var counterexample = result.counterexample().map(it -> DisplayedTrace.of(model, it));
-            return new Outcome(result.document(), new FollowUp(result.writtenProject(), counterexample, Optional.empty()));
+            return new Outcome(
+                    result.document(),
+                    new FollowUp(result.writtenProject(), counterexample, Optional.empty()));
         } catch (GenerationException e) {
             return rejectedOutcome(e, output);
         }
     }
 
-    private static Outcome rejectedOutcome(GenerationException rejection, CodeGeneration.OutputOptions output) {
-        var reason = rejection.editedFile()
-                .map(file -> output.keepsEditedFiles()
-                        ? "you have edited %s, which the model no longer generates. Move it out of the project.".formatted(file)
-                        : "you have edited %s. Keep your edits to test them against the model, or move the file to have it regenerated.".formatted(output.folder().relativize(file)))
-                .orElse(String.valueOf(rejection.getMessage()));
-        var folderWithEdits = rejection.editedFile().filter(_ -> !output.keepsEditedFiles()).map(_ -> output.folder());
+    private static Outcome rejectedOutcome(
+            GenerationException rejection, CodeGeneration.OutputOptions output) {
+        var reason =
+                rejection
+                        .editedFile()
+                        .map(file ->
+                                output.keepsEditedFiles()
+                                        ? "you have edited %s, which the model no longer generates. Move it out of the project."
+                                                .formatted(file)
+                                        : "you have edited %s. Keep your edits to test them against the model, or move the file to have it regenerated."
+                                                .formatted(output.folder().relativize(file)))
+                        .orElse(String.valueOf(rejection.getMessage()));
+        var folderWithEdits =
+                rejection
+                        .editedFile()
+                        .filter(_ -> !output.keepsEditedFiles())
+                        .map(_ -> output.folder());
         return new Outcome(
-                new ReportDocument(List.of(), List.of(), List.of(Sentence.bad("Nothing was written: ", reason))),
+                new ReportDocument(
+                        List.of(),
+                        List.of(),
+                        List.of(Sentence.bad("Nothing was written: ", reason))),
                 new FollowUp(Optional.empty(), Optional.empty(), folderWithEdits));
     }
 
@@ -129,11 +170,17 @@ public final class CodeExportViewModel {
     private static Banner createBanner(ConfiguredModel model, Outcome outcome) {
         var conclusion = outcome.document().conclusion();
         boolean hasFailed = conclusion.stream().anyMatch(it -> it.severity() == Severity.BAD);
-        var summary = outcome.followUp().writtenProject()
-                .map(project -> "Exported %s to %s".formatted(
-                        TextFormat.formatCount(project.filePaths().size(), "file"), project.folder().getFileName())
-                        + (hasFailed ? ", but the model fails its check" : ""))
-                .orElse("Not exported");
+        var summary =
+                outcome.followUp()
+                        .writtenProject()
+                        .map(project ->
+                                "Exported %s to %s"
+                                                .formatted(
+                                                        TextFormat.formatCount(
+                                                                project.filePaths().size(), "file"),
+                                                        project.folder().getFileName())
+                                        + (hasFailed ? ", but the model fails its check" : ""))
+                        .orElse("Not exported");
         return new Banner(
                 hasFailed ? Severity.BAD : conclusion.getFirst().severity(),
                 model.name() + " · " + summary,

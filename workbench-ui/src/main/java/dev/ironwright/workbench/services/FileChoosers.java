@@ -40,6 +40,6 @@ public interface FileChoosers {
     /// @param section a page with an optional anchor, such as `window.html#claims`
     void showManual(String section);
 
-/// Shows a folder in the file manager.
-void showFolder(Path folder);
+    /// Shows a folder in the file manager.
+    void showFolder(Path folder);
 }

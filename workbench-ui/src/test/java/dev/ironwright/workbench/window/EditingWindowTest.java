@@ -123,14 +123,14 @@ class EditingWindowTest {
             window.press(KeyCode.F5);
             window.awaitFocus(".trace");
             window.click("#edit-step");
-            assertCaretLine(window, "record Take()");
+            assertCaretLine(window, "A runner takes the token");
             window.press(KeyCode.CONTROL, KeyCode.HOME);
             window.press(KeyCode.ENTER);
             window.press(KeyCode.ENTER);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.screenshot("trace-edit-step");
             window.press(KeyCode.F4);
-            assertCaretLine(window, "record Take()");
+            assertCaretLine(window, "A runner takes the token");
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             var stepCode = (CodeArea) Fx.call(() -> window.node(STEP_CODE));

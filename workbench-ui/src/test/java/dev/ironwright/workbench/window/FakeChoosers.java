@@ -16,7 +16,7 @@ final class FakeChoosers implements FileChoosers {
     Optional<Path> folder = Optional.empty();
 
     String manual = "";
-Optional<Path> shownFolder = Optional.empty();
+    Optional<Path> shownFolder = Optional.empty();
 
     @Override
     public Optional<Path> chooseFileToOpen() {
@@ -68,6 +68,8 @@ Optional<Path> shownFolder = Optional.empty();
         manual = section;
     }
 
-@Override
-public void showFolder(Path folderToShow) { shownFolder = Optional.of(folderToShow); }
+    @Override
+    public void showFolder(Path folderToShow) {
+        shownFolder = Optional.of(folderToShow);
+    }
 }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// Runs test code on the JavaFX thread and waits for UI conditions without sleeping.
 final class Fx {
 
-    private static final int TIMEOUT_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = Integer.getInteger("tests.window.timeout", 120);
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     private Fx() {}

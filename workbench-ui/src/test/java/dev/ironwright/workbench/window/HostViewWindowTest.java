@@ -166,7 +166,8 @@ class HostViewWindowTest {
             WindowTest.awaitGeneratedCode(window);
             window.screenshot("hosts-difference-and-code");
 
-            window.close("stays"); window.click("#answer-2");
+            window.close("stays");
+            window.click("#answer-2");
             var file = folder.resolve("tree.scenario");
             window.chooseScenario(file);
             window.press(KeyCode.CONTROL, KeyCode.S);

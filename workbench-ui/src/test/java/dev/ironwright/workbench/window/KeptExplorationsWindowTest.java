@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.window;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.explore;
 import static dev.ironwright.workbench.window.ExploreWindowTest.openScenario;
@@ -11,6 +10,7 @@ import static dev.ironwright.workbench.window.ExploreWindowTest.tree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
@@ -114,7 +114,8 @@ class KeptExplorationsWindowTest {
             window.type("mine");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             window.close("stays");
-            window.screenshot("63-notes"); window.click("#answer-2");
+            window.screenshot("63-notes");
+            window.click("#answer-2");
             settle(window);
             assertEquals(List.of("mine"), current(window).notes());
             window.chooseScenario(other);
@@ -130,25 +131,27 @@ class KeptExplorationsWindowTest {
     }
 
     @Tag("integration")
- @Test
- void saveButtonOfTheCloseDialogClosesOnlyOnceTheScenarioIsWritten(@TempDir Path folder) throws IOException {
-   try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-      explore(window, "lock");
-      window.press(KeyCode.CONTROL, KeyCode.R);
-      settle(window);
-      window.close("stays");
-      window.screenshot("close-with-unsaved-exploration");
-      window.click("#answer-1"); // The file dialog is cancelled.
-      window.close("stays");
-      var file = folder.resolve("mine.scenario");
-      window.chooseScenario(file);
-      window.click("#answer-1");
-      window.until("the closed window", () -> !window.isShown());
-      assertTrue(Files.readString(file).contains("lock"));
-   }
- }
+    @Test
+    void saveButtonOfTheCloseDialogClosesOnlyOnceTheScenarioIsWritten(@TempDir Path folder)
+            throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            explore(window, "lock");
+            window.press(KeyCode.CONTROL, KeyCode.R);
+            settle(window);
+            window.close("stays");
+            window.screenshot("close-with-unsaved-exploration");
+            window.click("#answer-1"); // The file dialog is cancelled.
+            window.close("stays");
+            var file = folder.resolve("mine.scenario");
+            window.chooseScenario(file);
+            window.click("#answer-1");
+            window.until("the closed window", () -> !window.isShown());
+            assertTrue(Files.readString(file).contains("lock"));
+        }
+    }
 
- @Test void enteredBoundsAreRestoredWhenAModelIsReopened() {
+    @Test
+    void enteredBoundsAreRestoredWhenAModelIsReopened() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.setBound("hosts", "4");

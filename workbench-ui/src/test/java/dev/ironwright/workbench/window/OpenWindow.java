@@ -240,9 +240,11 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Returns the folder that was last shown in the file manager.
-Optional<Path> shownFolder() { return choosers.shownFolder; }
+    Optional<Path> shownFolder() {
+        return choosers.shownFolder;
+    }
 
-/// Makes the fake folder dialog return this folder.
+    /// Makes the fake folder dialog return this folder.
     void chooseFolder(Path folder) {
         Fx.run(() -> choosers.folder = Optional.of(folder));
     }

@@ -76,7 +76,8 @@ class OtherBoundsWindowTest {
         window.open(file.toString());
         window.setBound("rounds", "3");
         window.press(KeyCode.F5);
-        window.await(window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
+        window.await(
+                window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
         return file;
     }
 
@@ -84,16 +85,22 @@ class OtherBoundsWindowTest {
     void violationAtOtherBoundsIsAWarningWithATraceAndDeselectsTheLemmas() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var file = checkWithThreeRounds(window);
-            window.until("the coverage", () -> window.all(".table-cell").stream().anyMatch(cell -> Nodes.containsText(cell, "is in round 4 (")));
+            window.until(
+                    "the coverage",
+                    () ->
+                            window.all(".table-cell").stream()
+                                    .anyMatch(cell -> Nodes.containsText(cell, "is in round 4 (")));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertEquals("holds 1 · at rounds=3 (default 4)", window.text(".banner-detail"));
             window.clickTab("Lemmas");
             window.click("#infer-lemmas");
             var inference = window.model().claims().inference();
-            window.await(inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
+            window.await(
+                    inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
             window.screenshot("lemmas-with-known-violation");
             assertTrue(Fx.call(() -> window.shows(".banner-caution")));
-            assertTrue(window.text("#banner-warnings").contains("rounds=4 violates OnlySentRounds"));
+            assertTrue(
+                    window.text("#banner-warnings").contains("rounds=4 violates OnlySentRounds"));
             assertTrue(Fx.call(() -> window.node("#insert-lemmas").isDisabled()));
 
             window.click(".why .open-trace");
@@ -125,9 +132,14 @@ class OtherBoundsWindowTest {
             var project = window.shownFolder().orElseThrow();
             var filePaths = Fx.call(() -> ((ListView<?>) window.node("#export-files")).getItems());
             assertTrue(filePaths.contains("pom.xml"));
-            assertTrue(filePaths.stream().allMatch(path -> Files.exists(project.resolve("" + path))));
-            var commands = Fx.call(() -> ((TextArea) window.node("#export-commands .text-area")).getText());
-            assertTrue(commands.contains(project.toString()) && commands.contains("\nmvn package"), commands);
+            assertTrue(
+                    filePaths.stream().allMatch(path -> Files.exists(project.resolve("" + path))));
+            var commands =
+                    Fx.call(() ->
+                            ((TextArea) window.node("#export-commands .text-area")).getText());
+            assertTrue(
+                    commands.contains(project.toString()) && commands.contains("\nmvn package"),
+                    commands);
             window.click("#export-trace");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             assertTrue(window.text(".banner-headline").contains("violates OnlySentRounds"));

@@ -83,7 +83,7 @@ public final class CommandLineBuilder {
     }
 
     /// Returns an argument as one word of a shell command.
-public static String shellQuoted(String argument) {
+    public static String shellQuoted(String argument) {
         if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
             return argument;
         }

@@ -284,7 +284,8 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                     " If the bound is deliberate, declare it with .assume(…)"
                             + " or .assumeLastTick(…).";
             case UNSUPPORTED ->
-                    " Set the search order to breadth-first (--search breadth-first), or select" + " other claims (--property).";
+                    " Set the search order to breadth-first (--search breadth-first), or select"
+                            + " other claims (--property).";
             case DEPTH, STATES, TIME, CANCELLED -> "";
         };
     }

@@ -169,7 +169,9 @@ record ProjectWriter(Path projectFolder) {
     }
 
     private static GenerationException editedFileError(Path file) {
-        return new GenerationException(file, ("the generated file %s has been edited; use --keep to keep it and"
+        return new GenerationException(
+                file,
+                ("the generated file %s has been edited; use --keep to keep it and"
                                         + " test it against the model,")
                                 .formatted(file)
                         + " move it to have it regenerated, or choose another folder");

@@ -120,6 +120,8 @@ record ImportableTypes(ResolvedSources resolvedSources) {
     private static int packageRank(String className) {
         var packageName = className.substring(0, Math.max(0, className.lastIndexOf('.')));
         int rank = PREFERRED_PACKAGES.indexOf(packageName);
-        return rank >= 0 ? rank : PREFERRED_PACKAGES.size() + (className.startsWith("java.") ? 0 : 1);
+        return rank >= 0
+                ? rank
+                : PREFERRED_PACKAGES.size() + (className.startsWith("java.") ? 0 : 1);
     }
 }

@@ -69,7 +69,12 @@ public sealed interface InferenceOutcome {
     /// @param isComplete whether these are all reachable states
     /// @param violatedClaims the properties and lemmas that are false in one of them
     /// @param violation the trace to a state in which a property is false
- record Exploration(Instance instance, int stateCount, boolean isComplete, List<String> violatedClaims, Optional<Violated> violation) {}
+    record Exploration(
+            Instance instance,
+            int stateCount,
+            boolean isComplete,
+            List<String> violatedClaims,
+            Optional<Violated> violation) {}
 
     /// A reachable state violates a property.
     record Violated(String property, Claim claimInstance, Trace trace)

@@ -236,8 +236,19 @@ public final class InvariantInferrer {
         }
         try {
             var trace = sample.violationTrace().get();
- var violation = new StateClaims(otherInstance).violation(trace.last()).map(it -> new InferenceOutcome.Violated(it.property(), it.tuple(), trace));
- unsafeInstances.add(new InferenceOutcome.Exploration(sample.instance(), sample.stateCount(), sample.isComplete(), violation.map(InferenceOutcome.Violated::property).stream().toList(), violation));
+            var violation =
+                    new StateClaims(otherInstance)
+                            .violation(trace.last())
+                            .map(it ->
+                                    new InferenceOutcome.Violated(
+                                            it.property(), it.tuple(), trace));
+            unsafeInstances.add(
+                    new InferenceOutcome.Exploration(
+                            sample.instance(),
+                            sample.stateCount(),
+                            sample.isComplete(),
+                            violation.map(InferenceOutcome.Violated::property).stream().toList(),
+                            violation));
         } catch (MistakeException _) {
             // A claim fails to evaluate, so the model does not support these bounds.
         }
@@ -247,7 +258,11 @@ public final class InvariantInferrer {
     private static InferenceOutcome.Exploration toExploration(
             StateSample sample, List<String> violatedClaims) {
         return new InferenceOutcome.Exploration(
-                sample.instance(), sample.stateCount(), sample.isComplete(), violatedClaims, Optional.empty());
+                sample.instance(),
+                sample.stateCount(),
+                sample.isComplete(),
+                violatedClaims,
+                Optional.empty());
     }
 
     /// Adapts the inferred lemmas to larger instances of the model, removes unneeded lemmas,

@@ -1,27 +1,26 @@
 package dev.ironwright.invariants.internal.generate;
 
-import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
-import dev.ironwright.invariants.report.document.TitledTrace;
-import java.util.Optional;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
+import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Builds the report of code generation: the model's verdict, and whether the code matches it.
 final class GenerationDocument {
@@ -30,13 +29,13 @@ final class GenerationDocument {
     private final List<Sentence> warnings = new ArrayList<>();
     private final Sentence verdictSentence;
     private final HandWritten editedFiles;
-private final Optional<TitledTrace> counterexample;
-private Optional<WrittenProject> writtenProject = Optional.empty();
+    private final Optional<TitledTrace> counterexample;
+    private Optional<WrittenProject> writtenProject = Optional.empty();
 
     GenerationDocument(Report report, HandWritten editedFiles) {
         this.verdictSentence = new VerdictSentence(report).fullSentence();
         this.editedFiles = editedFiles;
-counterexample = TitledTrace.of(report.instance(), report.verdict());
+        counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
     }
 
@@ -50,8 +49,9 @@ counterexample = TitledTrace.of(report.instance(), report.verdict());
 
     GenerationResult writtenResult(
             Conformance.Counts comparisonCounts,
-            WrittenProject project, List<String> settingDifferences) {
-writtenProject = Optional.of(project);
+            WrittenProject project,
+            List<String> settingDifferences) {
+        writtenProject = Optional.of(project);
         if (!settingDifferences.isEmpty()) {
             out.addText(
                     Severity.CAUTION,
@@ -59,7 +59,10 @@ writtenProject = Optional.of(project);
                     "Not checked: the verdict does not cover these server settings:");
             settingDifferences.forEach(out::addDetail);
         }
-        out.addText("%s in %s".formatted(formatCount(project.filePaths().size(), "file"), project.folder()));
+        out.addText(
+                "%s in %s"
+                        .formatted(
+                                formatCount(project.filePaths().size(), "file"), project.folder()));
         if (!editedFiles.isEmpty()) {
             out.addText("Edited files that were kept:");
             editedFiles.paths().forEach(out::addCode);
@@ -125,6 +128,9 @@ writtenProject = Optional.of(project);
 
     private GenerationResult buildResult(Status status, Sentence... conclusion) {
         return new GenerationResult(
-                status, new ReportDocument(out.build().body(), warnings, List.of(conclusion)), counterexample, writtenProject);
+                status,
+                new ReportDocument(out.build().body(), warnings, List.of(conclusion)),
+                counterexample,
+                writtenProject);
     }
 }

@@ -1,33 +1,49 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.report.document.TitledTrace;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.ironwright.invariants.report.document.ReportDocument;
 
 /// The outcome of code generation, with the report that both front ends display.
 ///
 /// @param counterexample the trace of the model check's violation or error
 /// @param writtenProject the project in the output folder, if the status is `WRITTEN`
-public record GenerationResult(Status status, ReportDocument document, Optional<TitledTrace> counterexample, Optional<WrittenProject> writtenProject) {
+public record GenerationResult(
+        Status status,
+        ReportDocument document,
+        Optional<TitledTrace> counterexample,
+        Optional<WrittenProject> writtenProject) {
 
- /// A project on disk.
- ///
- /// @param filePaths the generated files, relative to the folder
- /// @param nextCommands the shell commands that build the project and start a server
- public record WrittenProject(Path folder, List<String> filePaths, List<String> nextCommands) {
+    /// A project on disk.
+    ///
+    /// @param filePaths the generated files, relative to the folder
+    /// @param nextCommands the shell commands that build the project and start a server
+    public record WrittenProject(Path folder, List<String> filePaths, List<String> nextCommands) {
 
-   static WrittenProject of(GeneratedProject project, Path folder) {
-      var commands = new ArrayList<>(List.of("cd " + CommandLineBuilder.shellQuoted(folder.toString()), "mvn package"));
-      project.file("README.md").stream().flatMap(readme -> readme.text().lines()).filter(line -> line.startsWith("java -jar ")).limit(1).forEach(commands::add);
-      return new WrittenProject(folder, project.files().stream().map(GeneratedFile::path).toList(), List.copyOf(commands));
-   }
- }
+        static WrittenProject of(GeneratedProject project, Path folder) {
+            var commands =
+                    new ArrayList<>(
+                            List.of(
+                                    "cd " + CommandLineBuilder.shellQuoted(folder.toString()),
+                                    "mvn package"));
+            project.file("README.md").stream()
+                    .flatMap(readme -> readme.text().lines())
+                    .filter(line -> line.startsWith("java -jar "))
+                    .limit(1)
+                    .forEach(commands::add);
+            return new WrittenProject(
+                    folder,
+                    project.files().stream().map(GeneratedFile::path).toList(),
+                    List.copyOf(commands));
+        }
+    }
 
     /// How code generation ended. Files change only if the status is `WRITTEN`.
     public enum Status {

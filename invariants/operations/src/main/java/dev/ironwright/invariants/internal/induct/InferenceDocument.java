@@ -254,12 +254,15 @@ public record InferenceDocument(InferenceResult inferenceResult) {
             out.addWarning("the search for unnecessary lemmas did not finish");
         }
         var violationRemark = otherBoundsRemark(evidence.validationExplorations());
- return new Sentence(violationRemark.isEmpty() ? Severity.GOOD : Severity.CAUTION, "inductive",
+        return new Sentence(
+                violationRemark.isEmpty() ? Severity.GOOD : Severity.CAUTION,
+                "inductive",
                 " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
                         .formatted(
                                 InductionDocument.domainQualifier(inductiveResult.domains()),
                                 TextFormat.joinWithAnd(inferenceResult.propertyNames()),
-                                TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"), violationRemark,
+                                TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"),
+                                violationRemark,
                                 TextFormat.formatDuration(inferenceResult.elapsed())));
     }
 
@@ -286,10 +289,17 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                                     TextFormat.formatCount(exploration.stateCount(), "state"),
                                     describeBounds(exploration.instance())));
         } else {
-            out.addWarning(describeViolation(exploration) + ". Run check with these bounds to see a trace"); } }
+            out.addWarning(
+                    describeViolation(exploration)
+                            + ". Run check with these bounds to see a trace");
+        }
+    }
 
- /// Names the bounds of an exploration and the claims that it violates.
- public static String describeViolation(InferenceOutcome.Exploration exploration) {
-   return "a reachable state at %s violates %s".formatted(describeBounds(exploration.instance()), TextFormat.joinWithAnd(exploration.violatedClaims()));
- }
+    /// Names the bounds of an exploration and the claims that it violates.
+    public static String describeViolation(InferenceOutcome.Exploration exploration) {
+        return "a reachable state at %s violates %s"
+                .formatted(
+                        describeBounds(exploration.instance()),
+                        TextFormat.joinWithAnd(exploration.violatedClaims()));
+    }
 }
