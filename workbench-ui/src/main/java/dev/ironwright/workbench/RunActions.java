@@ -5,6 +5,7 @@ import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.workbench.ClaimActions.ModelInstantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.sampling.BackgroundAnalyses;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
@@ -101,7 +102,10 @@ public final class RunActions {
         }
         // The statistics and trace of an outdated search would seem to belong to the export.
         var searchRun = workbench.searchRun();
-        if (searchRun.resultOutdatedProperty().get() && !searchRun.isRunning().get()) {
+        boolean hasCurrentResult =
+                searchRun.stateProperty().get() instanceof RunState.Finished
+                        && !searchRun.resultOutdatedProperty().get();
+        if (!hasCurrentResult && !searchRun.isRunning().get()) {
             searchRun.clearResult();
             workbench.trace().clear();
         }

@@ -100,6 +100,7 @@ public final class CodeExportView extends SplitPane {
                         "Run these in a terminal. They need JDK 25 and Maven; README.md explains"
                                 + " the rest.");
         commandsField.setId("export-commands");
+        commandsField.setMinHeight(110);
         var fileList = new ListView<>(FXCollections.observableArrayList(project.filePaths()));
         fileList.setId("export-files");
         fileList.setAccessibleText("Exported files");

@@ -70,7 +70,9 @@ final class CompletionPopup extends VBox {
 
     /// Shows completions in this editor after a dot or Ctrl+Space.
     void attachTo(CodeArea editor, OpenFile file) {
-        editor.addEventFilter(KeyEvent.KEY_PRESSED, event -> onKeyPressed(event, editor, file));
+        // On the parent, so that Enter and Tab reach the popup before they indent the text.
+        editor.getParent()
+                .addEventFilter(KeyEvent.KEY_PRESSED, event -> onKeyPressed(event, editor, file));
         editor.addEventHandler(
                 KeyEvent.KEY_TYPED,
                 event -> {

@@ -47,6 +47,7 @@ class EditingWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.END);
             window.typeInto(EDITOR, "interface Sorted extends Comparator<BigInteger> {}");
             window.await(diagnostics, problems -> problems.size() == 2);
+            window.screenshot("editor-problems-while-typing");
             window.until(
                     "the edited line above the problems",
                     () ->
@@ -61,7 +62,7 @@ class EditingWindowTest {
                                                                             .getMinY()
                                                                     + 1)
                                             .isPresent());
-            window.screenshot("editor-problems-while-typing");
+
             assertEquals(Relays.text(), Files.readString(file));
 
             window.press(KeyCode.ALT, KeyCode.ENTER);
@@ -122,6 +123,7 @@ class EditingWindowTest {
             openRelay(window);
             window.press(KeyCode.F5);
             window.awaitFocus(".trace");
+            window.until("the link", () -> window.shows("#edit-step"));
             window.click("#edit-step");
             assertCaretLine(window, "A runner takes the token");
             window.press(KeyCode.CONTROL, KeyCode.HOME);
