@@ -100,7 +100,7 @@ public final class SourceView extends VBox {
         errorCheckTimer.setOnFinished(_ -> {
             if (completionPopup.isVisible()) {
                 errorCheckTimer.playFromStart();
-            } else {
+            } else if (getScene() != null && getScene().getWindow() != null) {
                 viewModel.checkEdits();
             }
         });

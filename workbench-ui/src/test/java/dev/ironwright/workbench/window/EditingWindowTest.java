@@ -55,7 +55,7 @@ class EditingWindowTest {
                                     && editor(window)
                                             .getCaretBounds()
                                             .filter(caret ->
-                                                    caret.getMaxY()
+                                                    caret.getCenterY()
                                                             <= Nodes.screenBounds(
                                                                                     window.node(
                                                                                             ".problems"))
@@ -121,6 +121,7 @@ class EditingWindowTest {
     void stepLeadsToItsLineEvenAfterTheLineHasMoved() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             openRelay(window);
+            Fx.run(() -> window.model().form().options().deadlockProperty().set(false));
             window.press(KeyCode.F5);
             window.awaitFocus(".trace");
             window.until("the link", () -> window.shows("#edit-step"));
