@@ -95,7 +95,7 @@ sealed interface AnswerType {
             for (int start = 0; start < words.size(); start++) {
                 int maxEnd = Math.min(words.size(), start + MAX_WORDS_PER_NAME);
                 for (int end = maxEnd; end > start; end--) {
-                    var value = findValue(String.join("", words.subList(start, end)));
+                    var value = findSplitName(words.subList(start, end));
                     if (value.isPresent()) {
                         words.subList(start, end).clear();
                         return value;
@@ -103,6 +103,18 @@ sealed interface AnswerType {
                 }
             }
             return Optional.empty();
+        }
+
+        /// A name may be split only at its underscores and before a number.
+        private Optional<ValuePattern> findSplitName(List<String> nameParts) {
+            var joinedName = String.join("_", nameParts);
+            return findValue(joinedName)
+                    .filter(value ->
+                            nameParts.size() == 1
+                                    || joinedName.equalsIgnoreCase(value.toString())
+                                    || joinedName
+                                            .replaceAll("_(?=\\d)", "")
+                                            .equalsIgnoreCase(value.toString()));
         }
 
         private Optional<ValuePattern> findValue(String text) {

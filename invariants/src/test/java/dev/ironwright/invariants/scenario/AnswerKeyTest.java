@@ -85,7 +85,7 @@ class AnswerKeyTest {
                     oldest   | none;no vote;{} | RED in 1 | RED;0
                     status   | DARK_BLUE;dark blue;dark-blue;{DARK_BLUE};DARK BLUE in 2 | red | blue;none;RED, GREEN
                     commit   | 0;zero;none;commit: 0;log empty;00 | 1;-1;99999999999999999999 | RED;0.5;0 or 1;< 0;0 1
-                    held     | true;Yes;held: true | false;no | 1;yes and no;not true
+                    held     | true;Yes;held: true | false;no | 1;yes and no;not true;tr ue
                     requests | [1, 3];1, 3;1 3;requests: [1, 3] | 3, 1;1;none;[1, 3, 3] | RED;1 to 3
                     last     | 2, 5;index 5, term 2;index=5 term=2 | 5, 2;index 2, term 5 | 2;2, 5, 7
                     votes    | RED in 1, GREEN in 2;(ballot=1, value=red), (ballot=2, value=GREEN) | GREEN in 2, RED in 1 | RED
