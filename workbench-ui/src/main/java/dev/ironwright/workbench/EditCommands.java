@@ -88,7 +88,7 @@ final class EditCommands {
         return new Command(
                 "Edit the step's code",
                 Feather.EDIT,
-                List.of("F4"),
+                List.of("F12"),
                 isOnPage(Page.TRACE)
                         .and(
                                 Bindings.createBooleanBinding(

@@ -13,6 +13,8 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -256,9 +258,18 @@ public final class SourceView extends VBox {
         file.textProperty().subscribe(codeEditor::replaceText);
         file.textProperty().subscribe((_, _) -> errorCheckTimer.playFromStart());
         codeEditor.setContextMenu(lazyContextMenu);
+        codeEditor.addEventFilter(KeyEvent.KEY_PRESSED, this::importOnAltEnter);
         completionPopup.attachTo(codeEditor.codeArea(), file);
         markProblems(file, codeEditor);
         return codeEditor;
+    }
+
+    /// Handles the shortcut here, because the editor consumes it before the menu sees it.
+    private void importOnAltEnter(KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER && event.isAltDown()) {
+            importMissingClass();
+            event.consume();
+        }
     }
 
     private void showVariant() {

@@ -132,7 +132,7 @@ class EditingWindowTest {
             window.press(KeyCode.ENTER);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.screenshot("trace-edit-step");
-            window.press(KeyCode.F4);
+            window.press(KeyCode.F12);
             assertCaretLine(window, "A runner takes the token");
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
