@@ -116,15 +116,7 @@ public final class WorkbenchViewModel {
                         source.modelNameOrPathProperty());
         form = new SearchFormViewModel(source.modelNameOrPathProperty());
         readiness = new RunReadiness(source, form, searchRun, explore);
-        runDisabledReason =
-                Bindings.createStringBinding(
-                        readiness::runDisabledReason,
-                        source.compilationStateProperty(),
-                        source.hasUnsavedChangesProperty(),
-                        source.conflictingFileProperty(),
-                        form.validationError(),
-                        explore.bugHuntModeProperty(),
-                        searchRun.stateProperty());
+        runDisabledReason = bindRunDisabledReason();
         manualExploration =
                 new ManualExploration(
                         this,
@@ -151,6 +143,17 @@ public final class WorkbenchViewModel {
                         this::instantiateModel);
         course = new CourseActions(this, services, settings, threads);
         subscribeToChanges();
+    }
+
+    private StringBinding bindRunDisabledReason() {
+        return Bindings.createStringBinding(
+                readiness::runDisabledReason,
+                source.compilationStateProperty(),
+                source.hasUnsavedChangesProperty(),
+                source.conflictingFileProperty(),
+                form.validationError(),
+                explore.bugHuntModeProperty(),
+                searchRun.stateProperty());
     }
 
     private void subscribeToChanges() {

@@ -211,22 +211,31 @@ public final class Equivariance {
             case Receive<?, ?> _ ->
                     evaluatePermutedReceive(
                             resultKey, swapMapping, actionIndex, hostIndex, stateId, actorState);
-            case ReadInbox<?, ?> _ -> {
-                var permutedReader = inboxFilterCheck.findReader(actionIndex, hostIndex);
-                int inboxId =
-                        inboxFilterCheck
-                                .findReader(resultKey.action(), resultKey.host())
-                                .permutedInboxId(
-                                        (int) resultKey.read(), swapMapping, permutedReader);
-                yield actionResultFor(
-                        actionIndex,
-                        hostIndex,
-                        stateId,
-                        inboxId,
-                        actorState,
-                        permutedReader.inboxWithId(inboxId));
-            }
+            case ReadInbox<?, ?> _ ->
+                    evaluatePermutedInbox(
+                            resultKey, swapMapping, actionIndex, hostIndex, stateId, actorState);
         };
+    }
+
+    private LocalCell evaluatePermutedInbox(
+            LocalCell.Key resultKey,
+            Images swapMapping,
+            int actionIndex,
+            int hostIndex,
+            int stateId,
+            Object actorState) {
+        var permutedReader = inboxFilterCheck.findReader(actionIndex, hostIndex);
+        int inboxId =
+                inboxFilterCheck
+                        .findReader(resultKey.action(), resultKey.host())
+                        .permutedInboxId((int) resultKey.read(), swapMapping, permutedReader);
+        return actionResultFor(
+                actionIndex,
+                hostIndex,
+                stateId,
+                inboxId,
+                actorState,
+                permutedReader.inboxWithId(inboxId));
     }
 
     private LocalCell evaluatePermutedPair(

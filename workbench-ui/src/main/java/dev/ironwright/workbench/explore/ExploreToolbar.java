@@ -110,6 +110,10 @@ final class ExploreToolbar extends HBox {
                                 "Restart with the current model and bounds",
                                 context.onRestart()),
                         createLeaveButton());
+        subscribeToChanges();
+    }
+
+    private void subscribeToChanges() {
         viewModel.scenario().questions().openedScenarioProperty().subscribe(this::updateControls);
         viewModel.positionChangeCountProperty().subscribe(_ -> updateControls());
         viewModel
