@@ -3,9 +3,10 @@ import dev.ironwright.protocols.grading.RuleCheck;
 import dev.ironwright.protocols.grading.Trial;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
-/// Checks both rules on rings of up to 20 hosts, for up to 300 turns.
+/// Checks both rules on rings of up to 70 hosts, for up to 70,000 turns.
 public interface RuleChecks {
 
     /// Passes the lock around, and repeats old grants in between. The states come from the submitted
@@ -13,8 +14,11 @@ public interface RuleChecks {
     record HandOverRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            int hostCount = trial.oneIn(3) ? trial.between(2, 20) : trial.between(2, 5);
-            int lastTurn = trial.pick(List.of(6, 15, 45, 300));
+            int hostCount = trial.oneIn(3) ? 1 + trial.magnitude(69) : trial.between(2, 5);
+            passLock(trial, hostCount, trial.pick(List.of(6, 15, 45, 300)));
+        }
+
+        static void passLock(Trial trial, int hostCount, int lastTurn) {
             trial.useBounds(new LockLab.Bounds(hostCount, lastTurn));
             var hosts = trial.hosts(LockLab.Host.class);
             var states = new ArrayList<LockLab.Host>();
@@ -22,6 +26,7 @@ public interface RuleChecks {
                 states.add(new LockLab.Host(host.index() == 0, host.index() == 0 ? 1 : 0));
             }
             var grants = new ArrayList<Packet<LockLab.Grant>>();
+            var distinctGrants = new HashSet<Packet<LockLab.Grant>>();
             int takenCount = 0;
             for (int remaining = lastTurn * 8; remaining > 0; remaining--) {
                 boolean isInFlight = takenCount < grants.size();
@@ -45,7 +50,7 @@ public interface RuleChecks {
                     takenCount++;
                 }
                 for (var grant : step.sent(LockLab.Grant.class)) {
-                    if (grants.contains(grant)) continue;
+                    if (!distinctGrants.add(grant)) continue;
                     trial.require(
                             state.holds() && !next.holds() && takenCount == grants.size(),
                             "Only the holder sends a new Grant. It sends one, and gives the lock"
@@ -57,11 +62,37 @@ public interface RuleChecks {
                             "A Grant moves the lock one host and one turn forward.");
                 }
             }
+            if (takenCount < grants.size()) {
+                var grant = grants.getLast();
+                requireAccepted(trial, grant, states.get(grant.destination().index()));
+            }
+        }
+
+        /// Delivers the newest Grant repeatedly, because several actions may be enabled for it.
+        private static void requireAccepted(
+                Trial trial, Packet<LockLab.Grant> grant, LockLab.Host state) {
+            for (int remaining = 50; remaining > 0; remaining--) {
+                if (trial.deliver(grant, state).next().holds()) return;
+            }
+            trial.require(false, "A host takes the lock when the newest Grant arrives.");
         }
 
         @Override
         public int trialCount() {
             return 200;
+        }
+    }
+
+    /// Passes the lock around a small ring until the turn no longer fits in 16 bits.
+    record LongHandOverRule() implements RuleCheck {
+        @Override
+        public void check(Trial trial) {
+            HandOverRule.passLock(trial, 3, 70_000);
+        }
+
+        @Override
+        public int trialCount() {
+            return 1;
         }
     }
 }

@@ -20,8 +20,8 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
     /// @param ballots the number of proposers, each with one ballot
     /// @param learns whether the learner receives votes; false makes the state space smaller
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 200) int ballots,
-            @Default("3") @Range(min = 1, max = 11) int acceptors,
+            @Default("2") @Range(min = 1, max = 1_200) int ballots,
+            @Default("3") @Range(min = 1, max = 131) int acceptors,
             @Default("true") boolean learns) {
 
         boolean hasCompetition() {

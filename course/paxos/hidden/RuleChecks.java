@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 
-/// Checks each rule of Paxos with up to 200 ballots and 11 acceptors. The value of each ballot and
-/// the vote of each acceptor are random, so neither reveals the order of the ballots.
+/// Checks each rule of Paxos with up to 1,200 ballots or 131 acceptors. The value of each ballot
+/// and the vote of each acceptor are random, so neither reveals the order of the ballots.
 public interface RuleChecks {
 
     /// Delivers requests to one acceptor in any order. Only its messages are judged, so it may
@@ -18,7 +18,7 @@ public interface RuleChecks {
     record AcceptorRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            useRandomBounds(trial, trial.between(3, 11));
+            useRandomBounds(trial, 3);
             var host = trial.pick(trial.hosts(PaxosLab.Acceptor.class));
             var proposers = trial.hosts(PaxosLab.Proposer.class);
             var proposals = randomProposals(trial, trial.between(2, 7));
@@ -69,8 +69,7 @@ public interface RuleChecks {
     record ProposerRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            int acceptorCount = trial.between(1, 11);
-            useRandomBounds(trial, acceptorCount);
+            int acceptorCount = useRandomBounds(trial, 1);
             var proposals = randomProposals(trial, trial.between(1, 7));
             var own = proposals.getLast();
             var earlier = proposals.subList(0, proposals.size() - 1);
@@ -79,12 +78,22 @@ public interface RuleChecks {
             var acceptors = trial.shuffled(trial.hosts(PaxosLab.Acceptor.class));
             int abstentionOdds = trial.between(2, 6);
             var promises = new ArrayList<PaxosLab.Answer>();
+            // Among many promises, the highest vote is easiest to miss if only one reports it.
+            boolean isHighestRare = earlier.size() > 1 && trial.oneIn(2);
             for (var acceptor : acceptors.subList(0, promiseCount)) {
+                var votes = earlier;
+                if (isHighestRare) {
+                    int highest = earlier.size() - 1;
+                    votes =
+                            promises.isEmpty()
+                                    ? List.of(earlier.get(highest))
+                                    : earlier.subList(0, highest);
+                }
                 boolean hasVoted = !earlier.isEmpty() && !trial.oneIn(abstentionOdds);
                 promises.add(
                         new PaxosLab.Answer(
                                 acceptor,
-                                hasVoted ? Optional.of(trial.pick(earlier)) : Optional.empty()));
+                                hasVoted ? Optional.of(trial.pick(votes)) : Optional.empty()));
             }
             var host = trial.hosts(PaxosLab.Proposer.class).get(own.ballot() - 1);
             var state =
@@ -147,8 +156,7 @@ public interface RuleChecks {
     record LearnerRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            int acceptorCount = trial.between(1, 11);
-            useRandomBounds(trial, acceptorCount);
+            int acceptorCount = useRandomBounds(trial, 1);
             var casts = new ArrayList<PaxosLab.Cast>();
             Optional<PaxosLab.Colour> chosen = Optional.empty();
             var proposals = randomProposals(trial, trial.between(1, 6));
@@ -183,19 +191,33 @@ public interface RuleChecks {
         }
     }
 
-    private static void useRandomBounds(Trial trial, int acceptorCount) {
-        int ballotCount = trial.oneIn(20) ? 200 : trial.pick(List.of(7, 15));
+    /// Chooses the bounds, and returns the number of acceptors.
+    private static int useRandomBounds(Trial trial, int minAcceptors) {
+        int ballotCount = trial.pick(List.of(7, 15));
+        int acceptorCount = trial.between(minAcceptors, 11);
+        if (trial.oneIn(12)) {
+            ballotCount = 1_200;
+            acceptorCount = trial.pick(List.of(3, 5));
+        } else if (trial.oneIn(20)) {
+            ballotCount = 15;
+            acceptorCount = trial.pick(List.of(20, 35, 67, 131));
+        }
         trial.useBounds(new PaxosLab.Bounds(ballotCount, acceptorCount, true));
+        return acceptorCount;
     }
 
     /// Returns proposals with random values, in the order of their ballots.
     private static List<PaxosLab.Vote> randomProposals(Trial trial, int count) {
         int lastBallot = trial.oneIn(3) ? count : trial.hosts(PaxosLab.Proposer.class).size();
-        var ballots = trial.shuffled(IntStream.rangeClosed(1, lastBallot).boxed().toList());
+        var ballots = new TreeSet<Integer>();
+        int ballot = trial.between(0, lastBallot - 1);
+        while (ballots.size() < count) {
+            ballot = (ballot + (trial.oneIn(3) ? 1 : trial.magnitude(lastBallot))) % lastBallot;
+            ballots.add(ballot + 1);
+        }
         var colours = List.of(PaxosLab.Colour.values());
-        return ballots.subList(0, count).stream()
-                .sorted()
-                .map(ballot -> new PaxosLab.Vote(ballot, trial.pick(colours)))
+        return ballots.stream()
+                .map(number -> new PaxosLab.Vote(number, trial.pick(colours)))
                 .toList();
     }
 }

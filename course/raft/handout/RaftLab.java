@@ -21,8 +21,8 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
     /// @param lateStart whether to start in term 4 with conflicting logs, which keeps a search of five
     ///     or six terms small
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 200) int terms,
-            @Default("1") @Range(min = 1, max = 60) int entries,
+            @Default("2") @Range(min = 1, max = 1_000_000) int terms,
+            @Default("1") @Range(min = 1, max = 4_000_000) int entries,
             @Default("false") boolean lateStart) {
 
         public Bounds {

@@ -7,12 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Checks each rule on logs from random histories of up to 12 terms, numbered up to 200. The length
-/// of a log does not reveal its last term.
+/// Checks each rule on logs from random histories of up to 12 terms, whose numbers and
+/// lengths have independent magnitudes. The length of a log does not reveal its last term.
 public interface RuleChecks {
 
-    int TERMS = 200;
-    int ENTRIES = 60;
+    // The product of the terms and the entries fits in an int, so a solution may rank logs by it.
+    RaftLab.Bounds MANY_TERMS = new RaftLab.Bounds(1_000_000, 2_000, false);
+    RaftLab.Bounds LONG_LOGS = new RaftLab.Bounds(500, 4_000_000, false);
 
     /// The log of a term's leader.
     ///
@@ -33,6 +34,10 @@ public interface RuleChecks {
     record VoteRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
+            if (trial.oneIn(8)) {
+                checkLongLogs(trial);
+                return;
+            }
             var history = randomHistory(trial);
             var servers = trial.hosts(RaftLab.Server.class);
             var election = history.get(trial.between(1, history.size() - 1));
@@ -43,7 +48,32 @@ public interface RuleChecks {
             var candidate = servers.get(election.leaderIndex());
             var host = otherServer(trial, candidate);
             var state = randomServer(trial, history, host, candidateLog);
-            var step = trial.deliver(new Packet<>(candidate, host, ask), state);
+            checkVote(trial, new Packet<>(candidate, host, ask), state);
+        }
+
+        /// Compares logs of very different lengths, whose last terms are equal or close.
+        private static void checkLongLogs(Trial trial) {
+            trial.useBounds(LONG_LOGS);
+            int ownTerm = 1 + trial.magnitude(400);
+            int otherTerm = ownTerm + trial.pick(List.of(-1, -1, 0, 1));
+            var ask =
+                    new RaftLab.AskVote(
+                            ownTerm + trial.between(2, 3),
+                            otherTerm,
+                            trial.magnitude(LONG_LOGS.entries()));
+            var candidate = trial.hosts(RaftLab.Server.class).get((ask.term() - 1) % 2);
+            var log = Collections.nCopies(trial.magnitude(131_000), ownTerm);
+            checkVote(
+                    trial,
+                    new Packet<>(candidate, otherServer(trial, candidate), ask),
+                    new RaftLab.Server(ownTerm, false, log, List.of()));
+        }
+
+        private static void checkVote(
+                Trial trial, Packet<RaftLab.AskVote> request, RaftLab.Server state) {
+            var ask = request.message();
+            var candidate = request.source();
+            var step = trial.deliver(request, state);
             requireSameCommitsAndNoNewLeader(trial, state, step.next());
             trial.require(step.next().log().equals(state.log()), "Voting does not change the log.");
             for (var vote : step.sent(RaftLab.Vote.class)) {
@@ -169,17 +199,25 @@ public interface RuleChecks {
 
     /// Returns the leaders' logs in term order. Each leader inherits a log from any earlier one.
     private static List<LeaderLog> randomHistory(Trial trial) {
-        trial.useBounds(new RaftLab.Bounds(TERMS, ENTRIES, false));
+        trial.useBounds(MANY_TERMS);
         var history = new ArrayList<LeaderLog>();
         int maxWrites = trial.between(1, 5);
-        int term = trial.oneIn(8) ? trial.between(1, TERMS - 40) : 1;
+        boolean hasLongLogs = trial.oneIn(6);
+        boolean hasLongGaps = trial.oneIn(4);
+        int term = trial.oneIn(4) ? trial.magnitude(200_000) : 1;
         for (int count = trial.between(2, trial.oneIn(2) ? 5 : 12); count > 0; count--) {
             var log = new ArrayList<Integer>();
             if (!history.isEmpty()) log.addAll(trial.pick(history).sentLog(trial));
             int inherited = log.size();
-            log.addAll(Collections.nCopies(trial.between(0, maxWrites), term));
+            int maxLength = MANY_TERMS.entries();
+            int writes =
+                    hasLongLogs && trial.oneIn(2)
+                            ? trial.magnitude(maxLength)
+                            : trial.between(0, maxWrites);
+            log.addAll(Collections.nCopies(Math.min(writes, maxLength - inherited), term));
             history.add(new LeaderLog(term, inherited, List.copyOf(log)));
-            term += trial.oneIn(3) ? trial.between(2, 3) : 1;
+            int gap = trial.oneIn(3) ? trial.between(2, 3) : 1;
+            term += hasLongGaps && trial.oneIn(2) ? trial.magnitude(65_536) : gap;
         }
         return history;
     }

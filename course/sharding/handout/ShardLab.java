@@ -18,9 +18,9 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
     /// @param payments the number of one-coin payments per customer
     public record Bounds(
             @Default("2") @Range(min = 2, max = 6) int servers,
-            @Default("1") @Range(min = 1, max = 6) int accounts,
-            @Default("2") @Range(min = 1, max = 150) int moves,
-            @Default("2") @Range(min = 1, max = 150) int payments) {
+            @Default("1") @Range(min = 1, max = 70) int accounts,
+            @Default("2") @Range(min = 1, max = 35_000) int moves,
+            @Default("2") @Range(min = 1, max = 35_000) int payments) {
 
         List<Keys> ranges() {
             return IntStream.range(0, accounts)

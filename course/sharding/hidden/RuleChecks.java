@@ -4,9 +4,11 @@ import dev.ironwright.protocols.grading.Trial;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/// Checks the rules with up to 6 servers and 6 accounts, each with up to 150 moves and payments.
+/// Checks the rules with up to 6 servers and 70 accounts, or 35,000 moves and payments.
 public interface RuleChecks {
 
     /// Moves random ranges, makes payments, and repeats old packets in between. The states come from
@@ -16,6 +18,7 @@ public interface RuleChecks {
         public void check(Trial trial) {
             int limit = trial.oneIn(40) ? 150 : trial.pick(List.of(4, 12));
             int accountCount = trial.between(1, limit > 12 ? 2 : 6);
+            if (limit == 4 && trial.oneIn(25)) accountCount = trial.pick(List.of(20, 70));
             var bounds = new ShardLab.Bounds(trial.between(2, 6), accountCount, limit, limit);
             trial.useBounds(bounds);
             var bank = new Bank(trial, bounds);
@@ -46,6 +49,37 @@ public interface RuleChecks {
         }
     }
 
+    /// Moves one account and pays into it until the counts no longer fit in a short.
+    record LongTransferRule() implements RuleCheck {
+        @Override
+        public void check(Trial trial) {
+            var bounds = new ShardLab.Bounds(2, 1, 35_000, 35_000);
+            trial.useBounds(bounds);
+            var bank = new Bank(trial, bounds);
+            var customer = trial.hosts(ShardLab.Customer.class).getFirst();
+            for (int round = 0; round < bounds.moves(); round++) {
+                var owner = bank.servers.get(round % 2);
+                int current = bank.acknowledgedPayments[0] + 1;
+                bank.deliver(new Packet<>(customer, owner, new ShardLab.Pay(0, current)));
+                int earlier = current + 1 - trial.magnitude(current);
+                bank.deliver(new Packet<>(customer, owner, new ShardLab.Pay(0, earlier)));
+                bank.step(owner, List.of());
+                if (bank.moves.isEmpty()) return;
+                bank.deliver(bank.moves.getLast());
+                trial.require(
+                        !bank.ownedRecords(0).isEmpty(),
+                        "Once every Move has arrived, each account has an owner.");
+                int moveCount = bank.moves.size();
+                bank.deliver(bank.moves.get(moveCount - trial.magnitude(moveCount)));
+            }
+        }
+
+        @Override
+        public int trialCount() {
+            return 1;
+        }
+    }
+
     /// The servers, the packets sent so far, and the true balance of each account.
     final class Bank {
         private final Trial trial;
@@ -53,6 +87,7 @@ public interface RuleChecks {
         private final List<HostId> servers;
         private final List<ShardLab.Server> states = new ArrayList<>();
         private final List<Packet<ShardLab.Move>> moves = new ArrayList<>();
+        private final Set<Packet<ShardLab.Move>> distinctMoves = new HashSet<>();
         private final int[] balances;
         private final int[] acknowledgedPayments;
 
@@ -84,7 +119,7 @@ public interface RuleChecks {
             var step = trial.step(server, states.get(server.index()), inbox);
             states.set(server.index(), step.next());
             for (var move : step.sent(ShardLab.Move.class)) {
-                if (!moves.contains(move)) moves.add(move);
+                if (distinctMoves.add(move)) moves.add(move);
             }
             if (!inbox.isEmpty() && inbox.getFirst().message() instanceof ShardLab.Pay pay) {
                 var account = step.next().accounts().get(pay.key());

@@ -16,7 +16,7 @@ public final class CommitLab implements Protocol<CommitLab.Bounds>, Recovery, Gr
     /// @param crashes the maximum number of crashes per role
     /// @param drops the maximum number of lost packets
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 12) int participants,
+            @Default("2") @Range(min = 1, max = 260) int participants,
             @Default("1") @Range(min = 0, max = 5) int crashes,
             @Default("0") @Range(min = 0, max = 1) int drops) {
 

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Checks the rules of each role with up to 12 participants and any number of crashes. The states
+/// Checks the rules of each role with up to 260 participants and any number of crashes. The states
 /// come from the submitted steps, and the checks simulate the rest of the protocol.
 public interface RuleChecks {
 
@@ -15,7 +15,7 @@ public interface RuleChecks {
     record CoordinatorRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            int participantCount = trial.between(1, 12);
+            int participantCount = randomParticipantCount(trial);
             trial.useBounds(new CommitLab.Bounds(participantCount, 2, 1));
             var host = trial.hosts(CommitLab.Coordinator.class).getFirst();
             var participants = trial.shuffled(trial.hosts(CommitLab.Participant.class));
@@ -70,7 +70,7 @@ public interface RuleChecks {
     record ParticipantRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            trial.useBounds(new CommitLab.Bounds(trial.between(1, 12), 2, 1));
+            trial.useBounds(new CommitLab.Bounds(randomParticipantCount(trial), 2, 1));
             var host = trial.pick(trial.hosts(CommitLab.Participant.class));
             var coordinator = trial.hosts(CommitLab.Coordinator.class).getFirst();
             boolean commits = trial.oneIn(2);
@@ -82,7 +82,7 @@ public interface RuleChecks {
             var state = new CommitLab.Participant(working, working, false);
             boolean hasVoted = false;
             boolean knowsDecision = false;
-            for (int remaining = trial.between(1, 12); remaining > 0; remaining--) {
+            for (int remaining = randomParticipantCount(trial); remaining > 0; remaining--) {
                 var stage = state.stage();
                 if (trial.oneIn(4)) {
                     state = state.afterCrash();
@@ -117,5 +117,9 @@ public interface RuleChecks {
         public int trialCount() {
             return 5_000;
         }
+    }
+
+    private static int randomParticipantCount(Trial trial) {
+        return trial.oneIn(12) ? trial.pick(List.of(20, 33, 70, 260)) : trial.between(1, 12);
     }
 }

@@ -17,8 +17,8 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
     /// @param views the number of views; replica0 leads view 0, replica1 view 1, and so on in a cycle
     /// @param orders the maximum length of a log
     public record Bounds(
-            @Default("2") @Range(min = 1, max = 200) int views,
-            @Default("1") @Range(min = 1, max = 60) int orders) {
+            @Default("2") @Range(min = 1, max = 1_000_000) int views,
+            @Default("1") @Range(min = 1, max = 4_000_000) int orders) {
 
         boolean hasViewChange() {
             return views > 1;

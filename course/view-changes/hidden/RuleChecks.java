@@ -3,14 +3,16 @@ import dev.ironwright.protocols.grading.RuleCheck;
 import dev.ironwright.protocols.grading.Trial;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
-/// Checks each rule on logs from random histories of up to 8 views, numbered up to 200. Neither the
-/// orders in a log nor its length reveal its view.
+/// Checks each rule on logs from random histories of up to 8 views, whose numbers and
+/// lengths have independent magnitudes. Neither the orders in a log nor its length reveal its view.
 public interface RuleChecks {
 
-    int VIEWS = 200;
-    int ORDERS = 60;
+    // The product of the views and the orders fits in an int, so a solution may rank logs by it.
+    ViewLab.Bounds MANY_VIEWS = new ViewLab.Bounds(1_000_000, 2_000);
+    ViewLab.Bounds LONG_LOGS = new ViewLab.Bounds(500, 4_000_000);
 
     /// The log of a view's leader.
     ///
@@ -103,16 +105,14 @@ public interface RuleChecks {
     record FirstLogRule() implements RuleCheck {
         @Override
         public void check(Trial trial) {
-            var history = randomHistory(trial);
-            int newView = history.getLast().view() + trial.between(1, 3);
-            var one = randomWant(trial, newView, trial.pick(history));
-            var other = randomWant(trial, newView, trial.pick(history));
+            var wants = trial.oneIn(50) ? veryUnequalWants(trial) : randomWants(trial);
+            var one = wants.getFirst();
+            var other = wants.getLast();
             boolean isFirstAhead =
                     one.followed() == other.followed()
                             ? one.log().size() > other.log().size()
                             : one.followed() > other.followed();
             var needed = (isFirstAhead ? one : other).log();
-            var wants = List.of(one, other);
             var log = trial.call("firstLog", List.of(wants), () -> ViewChange.firstLog(wants));
             trial.require(
                     log.size() >= needed.size() && log.subList(0, needed.size()).equals(needed),
@@ -125,6 +125,30 @@ public interface RuleChecks {
             return 10_000;
         }
 
+        private static List<ViewLab.Want> randomWants(Trial trial) {
+            var history = randomHistory(trial);
+            int newView = history.getLast().view() + trial.magnitude(trial.oneIn(8) ? 70_000 : 3);
+            return List.of(
+                    randomWant(trial, newView, trial.pick(history)),
+                    randomWant(trial, newView, trial.pick(history)));
+        }
+
+        /// Returns a request with a long log, and one with a short log of the same or the next view.
+        /// Comparing every pair of their orders stays cheap.
+        private static List<ViewLab.Want> veryUnequalWants(Trial trial) {
+            trial.useBounds(LONG_LOGS);
+            int view = trial.magnitude(400) - 1;
+            int gap = trial.oneIn(4) ? 0 : 1;
+            var orders = trial.shuffled(List.of(ViewLab.Order.values()));
+            var longLog = Collections.nCopies(trial.magnitude(2_000_000), orders.getFirst());
+            var shortLog = Collections.nCopies(trial.magnitude(15), orders.get(gap));
+            int newView = view + gap + trial.between(1, 3);
+            return trial.shuffled(
+                    List.of(
+                            new ViewLab.Want(newView, view, longLog),
+                            new ViewLab.Want(newView, view + gap, shortLog)));
+        }
+
         private static ViewLab.Want randomWant(Trial trial, int newView, LeaderLog followed) {
             return new ViewLab.Want(newView, followed.view(), followed.sentLog(trial));
         }
@@ -132,19 +156,27 @@ public interface RuleChecks {
 
     /// Returns the leaders' logs in view order. Each leader inherits a log from any earlier one.
     private static List<LeaderLog> randomHistory(Trial trial) {
-        trial.useBounds(new ViewLab.Bounds(VIEWS, ORDERS));
+        trial.useBounds(MANY_VIEWS);
         var history = new ArrayList<LeaderLog>();
         int maxOrders = trial.pick(List.of(1, 2, 3, 7));
-        int number = trial.oneIn(8) ? trial.between(0, VIEWS - 40) : 0;
+        boolean hasLongLogs = trial.oneIn(6);
+        boolean hasLongGaps = trial.oneIn(4);
+        int number = trial.oneIn(4) ? trial.magnitude(200_000) : 0;
         for (int count = trial.between(1, 8); count > 0; count--) {
             var log = new ArrayList<ViewLab.Order>();
             if (!history.isEmpty()) log.addAll(trial.pick(history).sentLog(trial));
             int inherited = log.size();
+            if (hasLongLogs && trial.oneIn(2)) {
+                int runLength = Math.min(trial.magnitude(1_900), Math.max(0, 1_900 - inherited));
+                var order = trial.pick(List.of(ViewLab.Order.values()));
+                log.addAll(Collections.nCopies(runLength, order));
+            }
             for (int added = trial.between(0, maxOrders); added > 0; added--) {
                 log.add(trial.pick(List.of(ViewLab.Order.values())));
             }
             history.add(new LeaderLog(number, inherited, List.copyOf(log)));
-            number += trial.oneIn(3) ? trial.between(2, 3) : 1;
+            int gap = trial.oneIn(3) ? trial.between(2, 3) : 1;
+            number += hasLongGaps && trial.oneIn(2) ? trial.magnitude(65_536) : gap;
         }
         return history;
     }
@@ -152,7 +184,9 @@ public interface RuleChecks {
     /// Returns a replica that has followed a view, and may have timed out several times since.
     private static ViewLab.Replica randomReplica(Trial trial, HostId host, LeaderLog followed) {
         var log = followed.sentLog(trial);
-        int view = followed.view() + (trial.oneIn(2) ? 0 : trial.between(1, 5));
+        int view =
+                followed.view()
+                        + (trial.oneIn(2) ? 0 : trial.magnitude(trial.oneIn(4) ? 70_000 : 5));
         boolean wasLeader = followed.view() % 3 == host.index();
         int servable = wasLeader ? log.size() : followed.view() > 2 ? followed.inherited() : 0;
         var served = log.subList(0, trial.oneIn(2) ? 0 : trial.between(0, servable));

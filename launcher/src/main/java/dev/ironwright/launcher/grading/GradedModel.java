@@ -88,9 +88,10 @@ record GradedModel(
                     StudentFeedback.ofFailedWalks(
                             level,
                             new SimulationDocument(instance, submittedModel.sources(), walkReport));
+            var message = outcome.message() + " This comes from random walks with larger bounds.";
             return Optional.of(
                     new LevelCheckResult(
-                            LabLevel.prefixWithBounds(walks.bounds(), outcome),
+                            LabLevel.prefixWithBounds(walks.bounds(), outcome.withMessage(message)),
                             isHangingStep(walkReport.verdict())));
         }
         return Optional.empty();

@@ -27,12 +27,17 @@ import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// A trial of a rule check that keeps its latest events for the feedback.
 final class RecordedTrial implements Trial {
 
     private static final int MAX_SHOWN_EVENTS = 6;
+
+    /// Matches ten or more equal list elements in a row.
+    private static final Pattern ELEMENT_RUN =
+            Pattern.compile("(?<=[\\[ ])(\\w++)(?:, \\1(?=[,\\]])){9,}+");
 
     private final Function<Record, Instance> instanceForBounds;
     private final RandomGenerator random;
@@ -181,6 +186,19 @@ final class RecordedTrial implements Trial {
         latestEvents.forEach(event -> lines.addAll(event.get()));
         lines.addAll(describePendingEvaluation());
         return lines;
+    }
+
+    /// Abbreviates long runs in lists, as in `[1, 2 (500 times), 3]`.
+    static String abbreviateRuns(String line) {
+        return ELEMENT_RUN
+                .matcher(line)
+                .replaceAll(run -> {
+                    int separatorLength = ", ".length();
+                    int elementCount =
+                            (run.end() - run.start() + separatorLength)
+                                    / (run.group(1).length() + separatorLength);
+                    return "$1 (" + elementCount + " times)";
+                });
     }
 
     private void addEvent(Supplier<List<String>> description) {

@@ -34,6 +34,9 @@ final class RuleGrader {
     /// The number of failed trials from which the smallest is shown.
     private static final int MAX_COMPARED_FAILURES = 100;
 
+    /// The total length of the compared descriptions. Formatting long logs takes time.
+    private static final int MAX_COMPARED_LENGTH = 2_000_000;
+
     private final LabLevel level;
     private final Model submittedActionsModel;
     private final Map<String, RuleCheck> checksByName = new LinkedHashMap<>();
@@ -44,8 +47,11 @@ final class RuleGrader {
 
         static final Comparator<FailedTrial> BY_SIZE =
                 Comparator.comparingInt(FailedTrial::eventCount)
-                        .thenComparingInt(
-                                trial -> String.join("", trial.outcome.detail()).length());
+                        .thenComparingInt(FailedTrial::detailLength);
+
+        int detailLength() {
+            return outcome.detail().stream().mapToInt(String::length).sum();
+        }
     }
 
     /// @throws LabException if the lab's files do not declare one of the checks
@@ -92,10 +98,15 @@ final class RuleGrader {
         for (var namedCheck : checksByName.entrySet()) {
             var failure = runWithinTimeLimit(namedCheck.getKey(), namedCheck.getValue());
             if (failure.isPresent()) {
-                return failure;
+                return failure.map(RuleGrader::abbreviateDetail);
             }
         }
         return Optional.empty();
+    }
+
+    private static LevelOutcome abbreviateDetail(LevelOutcome failure) {
+        var lines = failure.detail().stream().map(RecordedTrial::abbreviateRuns).toList();
+        return new LevelOutcome(failure.verdict(), failure.message(), failure.hint(), lines);
     }
 
     private Optional<LevelOutcome> runWithinTimeLimit(String ruleName, RuleCheck check) {
@@ -129,6 +140,8 @@ final class RuleGrader {
         for (int i = 0;
                 i < check.trialCount()
                         && failures.size() < MAX_COMPARED_FAILURES
+                        && failures.stream().mapToLong(FailedTrial::detailLength).sum()
+                                < MAX_COMPARED_LENGTH
                         && !Thread.currentThread().isInterrupted();
                 i++) {
             var trial = new RecordedTrial(defaultInstance, this::instanceFor, random.split());

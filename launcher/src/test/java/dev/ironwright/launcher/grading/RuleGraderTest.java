@@ -173,11 +173,21 @@ class RuleGraderTest {
     @Test
     void failedRandomWalkShowsItsCounterexampleUnlessTheGradingLevelIsHidden() throws IOException {
         var publicOutcome = grade(WALKS, STEP_THAT_JUMPS_AT_SEVEN);
-        assertEquals("With limit=8: Violated: WithinLimit.", publicOutcome.message());
+        assertEquals(
+                "With limit=8: Violated: WithinLimit. This comes from random walks with larger"
+                        + " bounds.",
+                publicOutcome.message());
         assertTrue(
                 publicOutcome.detail().toString().contains("Increment"), publicOutcome::toString);
         var hiddenOutcome = grade(WALKS + ", hidden: true", STEP_THAT_JUMPS_AT_SEVEN);
         assertEquals(List.of(publicOutcome.message()), hiddenOutcome.feedbackLines());
+    }
+
+    @Test
+    void longRunsOfEqualElementsAreAbbreviatedInTheFeedback() {
+        assertEquals(
+                "log=[2, 2, 1 (100000 times), 12]",
+                RecordedTrial.abbreviateRuns("log=[2, 2, " + "1, ".repeat(100_000) + "12]"));
     }
 
     @Test

@@ -42,6 +42,18 @@ public interface Trial {
     /// Returns a random number from `min` to `max`, inclusive.
     int between(int min, int max);
 
+    /// Returns a random number from 1 to `max`, whose number of digits is about uniform. Powers of
+    /// two are more likely than other numbers, because they expose narrowing casts.
+    default int magnitude(int max) {
+        if (max < 1) {
+            throw new IllegalArgumentException("max must be positive, but is " + max);
+        }
+        int powerOfTwo = 1 << between(0, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(max));
+        return oneIn(4)
+                ? powerOfTwo
+                : between(powerOfTwo, (int) Math.min(max, 2L * powerOfTwo - 1));
+    }
+
     /// Returns true with a probability of 1 in `n`.
     default boolean oneIn(int n) {
         return between(1, n) == 1;
