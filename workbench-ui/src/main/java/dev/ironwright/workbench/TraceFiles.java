@@ -26,6 +26,7 @@ import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.InjectedFaults;
 import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
 import dev.ironwright.workbench.trace.model.TraceSelection;
 import dev.ironwright.workbench.trace.sequence.CondensedSequence;
@@ -143,10 +144,9 @@ public final class TraceFiles {
         var fullSequence = currentSelection().sequenceDiagramProperty().get();
         var notes = explorationNotes();
         var manualExecution =
-                workbench
-                        .explore()
-                        .activeExecution()
-                        .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE);
+                workbench.pageProperty().get() == Page.EXPLORE
+                        ? workbench.explore().activeExecution()
+                        : displayedTrace.injectedFaults().map(InjectedFaults::execution);
         var diagramExporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
         threads.submit(
                 () ->
@@ -306,6 +306,7 @@ public final class TraceFiles {
                 verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
                 "",
                 Optional.empty(),
-                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty));
+                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                storedTrace.manualExecution(instance, trace).map(InjectedFaults::of));
     }
 }

@@ -1,7 +1,6 @@
 package dev.ironwright.workbench.trace;
 
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
@@ -44,8 +43,7 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         var instance = otherTrace.configuredModel().instance();
         endsInFailure.set(otherTrace.endsInFailure());
         stepRows.set(StepRow.rowsOf(trace, instance, Optional.of(otherTrace.outcome())));
-        sequenceDiagram.set(
-                SequenceDiagramBuilder.of(trace, instance).withLoopTo(otherTrace.loopStartIndex()));
+        sequenceDiagram.set(otherTrace.sequenceDiagram());
         comparedTrace.set(Optional.of(otherTrace));
         divergenceJob.start(
                 () -> TraceDivergence.firstDifferingIndex(primaryTrace, otherTrace),

@@ -7,7 +7,6 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
@@ -367,10 +366,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
                         : rows,
                 trace.states());
         var baseSequence =
-                SequenceDiagramBuilder.of(trace, instance)
+                shownTrace
+                        .get()
+                        .sequenceDiagram()
                         .withFirstRowTitle(
-                                StepRow.initialTitle(Optional.of(shownTrace.get().outcome())))
-                        .withLoopTo(loopStartIndex);
+                                StepRow.initialTitle(Optional.of(shownTrace.get().outcome())));
         chainsViewModel.showTrace(instance, trace.states(), selectedStateIndex.get());
         watchList.evaluateAll(shownTrace.get().configuredModel().loadedModel(), trace.states());
         sequenceDiagram.set(

@@ -102,6 +102,26 @@ class InjectedFaultsTest {
     }
 
     @Test
+    void packetRefusedBeforeAPartitionKeepsItsReasonWhenItIsDiscarded() {
+        begin("raft");
+        List.of(SERVER0, SERVER1, SERVER2, SERVER1)
+                .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
+        run(() -> explore.network().moveToNextGroup(SERVER0));
+        run(() -> explore.playback().fireTimeout(SERVER2));
+        run(explore.network()::healAndDiscard);
+        var firstRequestStatuses =
+                diagram().arrows().stream()
+                        .filter(arrow -> arrow.sendRow() == 1)
+                        .map(SequenceDiagram.Arrow::statusText)
+                        .toList();
+        var expectedStatus = "refused: has voted in this term, then dropped after step 6";
+        assertEquals(List.of(expectedStatus, expectedStatus), firstRequestStatuses);
+        assertTrue(
+                statusTexts().contains("blocked, then dropped after step 6"),
+                statusTexts()::toString);
+    }
+
+    @Test
     void injectingAFaultInAnEarlierStateStartsABranchThatCanBeUndoneAndSaved(@TempDir Path folder) {
         begin("raft");
         run(() -> explore.playback().fireTimeout(SERVER0));

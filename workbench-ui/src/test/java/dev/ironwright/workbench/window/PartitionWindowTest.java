@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
@@ -182,6 +184,34 @@ class PartitionWindowTest {
     }
 
     @Test
+    void tracePageShowsTheFaultsOfATraceFileAndKeepsThemWhenSavingIt() throws IOException {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(
+                    window,
+                    "#host-server0 .host-timeout",
+                    NETWORK,
+                    "#group-of-server2",
+                    NETWORK,
+                    RUN);
+            var traceFile = saveTrace(window, "partition.itf.json");
+            Fx.run(() -> window.model().open(traceFile.toString()));
+            window.await(window.model().trace().displayedTraceProperty(), Optional::isPresent);
+            window.await(window.model().pageProperty(), page -> page == Page.TRACE);
+            window.screenshot("partition-trace-page");
+            assertInOrder(
+                    exportDiagram(window, "trace-page"),
+                    "Partition: A = {server0, server1}, B = {server2}",
+                    "server0: CANDIDATE → LEADER");
+            var directives = ItfFile.read(Files.readString(traceFile)).interventionDirectives();
+            assertFalse(directives.isEmpty());
+            var copiedFile = saveTrace(window, "copy.itf.json");
+            assertEquals(
+                    directives,
+                    ItfFile.read(Files.readString(copiedFile)).interventionDirectives());
+        }
+    }
+
+    @Test
     void ctrlClickOnAFieldJumpsToItsLastChangeAndSearchFromThereNamesThatState() {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(window, "#host-server0 .host-timeout", RUN, "#host-server2 .host-stop");
@@ -320,13 +350,17 @@ class PartitionWindowTest {
                 .findFirst();
     }
 
-    /// Exports the diagram as SVG, keeps a copy next to the screenshots, and returns it.
-    private String exportDiagram(OpenWindow window, String name) throws IOException {
-        var file = folder.resolve(name + ".svg");
+    private Path saveTrace(OpenWindow window, String fileName) {
+        var file = folder.resolve(fileName);
         window.chooseFiles(file);
         window.press(KeyCode.CONTROL, KeyCode.T);
         window.until("the export", () -> Files.exists(file));
-        var diagram = Files.readString(file);
+        return file;
+    }
+
+    /// Exports the diagram as SVG, keeps a copy next to the screenshots, and returns it.
+    private String exportDiagram(OpenWindow window, String name) throws IOException {
+        var diagram = Files.readString(saveTrace(window, name + ".svg"));
         Files.writeString(
                 Files.createDirectories(Path.of("target", "screenshots"))
                         .resolve("partition-" + name + ".svg"),

@@ -9,7 +9,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.internal.input.InputText;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
@@ -18,6 +20,7 @@ import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// A trace and its metadata, parsed from an Informal Trace Format file that Ironwright wrote.
@@ -85,6 +89,18 @@ public record ItfFile(
                 .filter(File::exists)
                 .map(File::toPath)
                 .toList();
+    }
+
+    /// Returns the replayed trace with the faults that this file stores, if it stores any.
+    public Optional<ManualExecution> manualExecution(Instance instance, Trace replayedTrace) {
+        return interventionDirectives.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        ManualExecution.of(
+                                instance,
+                                replayedTrace,
+                                interventionDirectives,
+                                OptionalInt.empty()));
     }
 
     /// Returns the network with which the trace was found, if the file records it.

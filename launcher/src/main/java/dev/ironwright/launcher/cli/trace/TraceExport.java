@@ -256,15 +256,11 @@ record TraceExport(
                         itfFile.loopStartIndex()
                                 .map(OptionalInt::of)
                                 .orElseGet(OptionalInt::empty));
-        if (!itfFile.interventionDirectives().isEmpty()) {
+        var manualExecution = itfFile.manualExecution(instance, trace);
+        if (manualExecution.isPresent()) {
             execution =
                     execution.withFullSequence(
-                            SequenceDiagramBuilder.of(
-                                            ManualExecution.of(
-                                                    instance,
-                                                    trace,
-                                                    itfFile.interventionDirectives(),
-                                                    OptionalInt.empty()))
+                            SequenceDiagramBuilder.of(manualExecution.get())
                                     .withLoopTo(execution.fullSequence().loopStartRow()));
         }
         return execution

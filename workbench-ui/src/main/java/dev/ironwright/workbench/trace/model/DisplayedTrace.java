@@ -4,8 +4,11 @@ import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
@@ -26,6 +29,7 @@ import java.util.OptionalInt;
 /// @param specificationRun the specification's corresponding execution, for a refinement violation
 /// @param loopStartIndex the 0-based index of the state where the cycle starts, for an infinite
 ///     trace
+/// @param injectedFaults the faults that a trace file stores, if any
 public record DisplayedTrace(
         ConfiguredModel configuredModel,
         Trace trace,
@@ -33,7 +37,16 @@ public record DisplayedTrace(
         String title,
         String violationDetail,
         Optional<AbstractRun> specificationRun,
-        OptionalInt loopStartIndex) {
+        OptionalInt loopStartIndex,
+        Optional<InjectedFaults> injectedFaults) {
+
+    /// A trace's injected faults, with the diagram that shows them. The diagram is kept because
+    /// building it runs model code, which must not happen on the JavaFX thread.
+    public record InjectedFaults(ManualExecution execution, SequenceDiagram diagram) {
+        public static InjectedFaults of(ManualExecution execution) {
+            return new InjectedFaults(execution, SequenceDiagramBuilder.of(execution));
+        }
+    }
 
     /// Creates a finite trace without a specification's execution.
     public DisplayedTrace(
@@ -49,7 +62,16 @@ public record DisplayedTrace(
                 title,
                 violationDetail,
                 Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                Optional.empty());
+    }
+
+    /// Returns the sequence diagram, with the injected faults and the cycle. Runs no model code.
+    public SequenceDiagram sequenceDiagram() {
+        return injectedFaults
+                .map(InjectedFaults::diagram)
+                .orElseGet(() -> SequenceDiagramBuilder.of(trace, configuredModel.instance()))
+                .withLoopTo(loopStartIndex);
     }
 
     /// The outcome that a trace demonstrates.
@@ -156,7 +178,8 @@ public record DisplayedTrace(
                 titledTrace.title(),
                 titledTrace.detail(),
                 titledTrace.specificationRun(),
-                titledTrace.loopStartIndex());
+                titledTrace.loopStartIndex(),
+                Optional.empty());
     }
 
     /// Returns a trace that reaches a goal.

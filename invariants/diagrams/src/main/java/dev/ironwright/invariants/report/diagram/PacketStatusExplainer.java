@@ -37,9 +37,9 @@ record PacketStatusExplainer(ManualExecution execution) {
         if (dropRow.isPresent()) {
             return new UndeliveredStatus(
                     SequenceDiagram.PacketOutcome.DISCARDED,
-                    (dropRow.getAsInt() > sendRow && findBlockReason(packet, sendRow).isPresent()
-                                    ? "blocked, then "
-                                    : "")
+                    findStatusBeforeDrop(packet, sendRow, dropRow.getAsInt())
+                                    .map(status -> status + ", then ")
+                                    .orElse("")
                             + "dropped after step "
                             + TraceTree.displayNumber(dropRow.getAsInt()));
         }
@@ -59,6 +59,18 @@ record PacketStatusExplainer(ManualExecution execution) {
                 findBlockReason(packet, lastRow)
                         .map(reason -> "blocked: " + reason)
                         .orElse(hasArrived ? "arrived" : ""));
+    }
+
+    /// Returns why a packet was undelivered before the user dropped it, if it had been refused
+    /// or blocked.
+    private Optional<String> findStatusBeforeDrop(Packet<?> packet, int sendRow, int dropRow) {
+        return findFirstRefusal(packet, sendRow, dropRow)
+                .filter(refusal -> !refusal.waitsInInbox())
+                .map(PacketRefusal::describe)
+                .or(() ->
+                        findBlockReason(packet, sendRow)
+                                .filter(_ -> dropRow > sendRow)
+                                .map(_ -> "blocked"));
     }
 
     /// Returns a remark if a fault delayed a packet from its sending on, or an empty string.
