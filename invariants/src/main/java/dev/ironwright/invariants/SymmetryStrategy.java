@@ -48,7 +48,7 @@ final class SymmetryStrategy {
     Report check() {
         var report =
                 switch (requestedPlan.symmetry()) {
-                    case OFF -> searchWithoutSymmetry("Symmetry reduction is disabled.");
+                    case OFF -> searchWithoutSymmetry(explainDisabledSymmetry());
                     case ON -> searchWithSymmetry();
                     case AUTO -> searchWithAutomaticSymmetry();
                 };
@@ -58,6 +58,20 @@ final class SymmetryStrategy {
                         .withPlan(requestedPlan);
         listener.on(new Progress.Ended(finalReport));
         return finalReport;
+    }
+
+    private String explainDisabledSymmetry() {
+        if (!requestedPlan.optimizations().enabled()) {
+            return "--no-optimizations disables symmetry reduction.";
+        }
+        if (requestedPlan.order() == Order.SYMBOLIC) {
+            return "Symbolic search does not use symmetry reduction.";
+        }
+        if (requestedPlan.order() != Order.BREADTH_FIRST) {
+            return "Symmetry reduction requires breadth-first search.";
+        }
+        return "Symmetry reduction is disabled by --symmetry off, or by --exact, --from, --cluster"
+                + " or checkpoints.";
     }
 
     private boolean declaresSymmetry() {

@@ -342,6 +342,19 @@ class CheckTest {
     }
 
     @Test
+    void reportNamesTheOptionThatDisabledSymmetryReduction() {
+        assertSymmetryReason("--no-optimizations disables", "--no-optimizations");
+        assertSymmetryReason("Symbolic search does not use", "--search=symbolic");
+        assertSymmetryReason("Symmetry reduction is disabled by --symmetry off", "--symmetry=off");
+    }
+
+    private static void assertSymmetryReason(String expectedReason, String option) {
+        var run = Run.of("check", "two-phase-commit", option, "--format", "json");
+        assertTrue(
+                run.json().get("symmetryWhy").getAsString().startsWith(expectedReason), run.out());
+    }
+
+    @Test
     void incompleteSearchNamesTheUncheckedClaims() {
         var incompleteRun = Run.of("check", "lock", "--set", "fair=true", "--max-states", "5");
         assertTrue(

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.cells.Target;
+import dev.ironwright.protocols.generator.parts.Readme;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,14 @@ public record GeneratedProject(
                 .filter(file -> file.path().endsWith("Server.java"))
                 .filter(file -> file.text().contains("HostCode {"))
                 .map(GeneratedProject::className)
+                .findFirst();
+    }
+
+    /// Returns the README's sentence on why the project has no server, which includes the remedy.
+    public Optional<String> missingServerNotice() {
+        return file("README.md").filter(_ -> server().isEmpty()).stream()
+                .flatMap(readme -> readme.text().lines())
+                .filter(line -> line.startsWith(Readme.NO_SERVER))
                 .findFirst();
     }
 

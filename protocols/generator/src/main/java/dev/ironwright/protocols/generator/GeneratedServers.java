@@ -3,6 +3,7 @@ package dev.ironwright.protocols.generator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.parts.Readme;
 import dev.ironwright.protocols.internal.JavaCommand;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -89,10 +90,17 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                 project.server()
                         .orElseThrow(() ->
                                 new GenerationException(
-                                        "servers require messages, serializable state"
-                                                + " and action parameters with known ranges; no"
-                                                + " server can be generated for "
-                                                + project.name()));
+                                        project.name()
+                                                + " cannot run as a server"
+                                                + project.missingServerNotice()
+                                                        .map(notice ->
+                                                                "; "
+                                                                        + notice.substring(
+                                                                                Readme.NO_SERVER
+                                                                                        .length(),
+                                                                                notice.length()
+                                                                                        - 1))
+                                                        .orElse("")));
         var compilation = InMemory.compile(project.sources());
         if (!compilation.errors().isEmpty()) {
             throw new GenerationException(

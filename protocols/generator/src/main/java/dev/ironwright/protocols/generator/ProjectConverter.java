@@ -56,7 +56,7 @@ final class ProjectConverter {
                         .collect(Collectors.joining(", "));
         return """
         The model was checked with %s: **%s**, %,d distinct states. These classes were then tested
-        on all %,d cells, the combinations of action, host state and input that the check reached.
+        on all %,d host steps: each action, host state and input that the check reached together.
         In each, they skipped the action for the same reason as the model, or reached the same state
         and sent the same packets. Every message sent also round-tripped through the codec.
 

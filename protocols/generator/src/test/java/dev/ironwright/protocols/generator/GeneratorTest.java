@@ -186,6 +186,7 @@ class GeneratorTest {
         assertFalse(GeneratedModels.readme(checked).contains("without checking its model"));
         assertTrue(GeneratedModels.readme(checked).contains("`hosts=2`"));
         assertTrue(GeneratedModels.readme(checked).contains("1,234 distinct states"));
+        assertTrue(GeneratedModels.readme(checked).contains("all 56 host steps"));
         assertTrue(
                 GeneratedModels.readme(checked)
                         .contains("./ironwright check lock-service --set hosts=2"));

@@ -42,6 +42,7 @@ class JavaIdiomsTest {
                 "tokens",
                 "library-containers",
                 "generics",
+                "generic-sealed-types",
                 "nested-messages",
                 "nested-roles",
                 "generated-names",
@@ -87,6 +88,17 @@ class JavaIdiomsTest {
         assertRejected(
                 model,
                 "Overloads.java:42: generated code cannot use count, because the type Packets");
+    }
+
+    @Test
+    void messageWhoseTypeArgumentsGrowWithoutLimitIsRejected() {
+        var model =
+                text("generic-sealed-types")
+                        .replace(
+                                "record Nil<T>()",
+                                "record Nested<T>(Log<List<T>> inner) implements Log<T> {} record"
+                                        + " Nil<T>()");
+        assertRejected(model, "its type arguments grow without limit");
     }
 
     private static void assertRejected(String model, String expectedMessage) {

@@ -13,6 +13,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Finds the uses of `==` and `!=` whose result in plain Java would depend on which of several
@@ -32,6 +33,28 @@ public final class ValueComparisons {
                 .filter(use -> use.operands().stream().noneMatch(it -> hasIdentity(it, classes)))
                 .filter(use -> !isEqualsShortcut(method, use))
                 .toList();
+    }
+
+    /// A use of `==` or `!=` that distinguishes a constant from an equal value.
+    public record ConstantComparison(int line, String constantName) {}
+
+    /// Returns the comparisons in a method that read a constant of a model type, except for enums.
+    public static List<ConstantComparison> withConstants(MethodModel method, ClassLoader classes) {
+        var uses =
+                method.code().map(code -> OperandStack.uses(code, ValueComparisons::isComparison));
+        var comparisons = new ArrayList<ConstantComparison>();
+        for (var use : uses.orElse(List.of())) {
+            for (var operand : use.operands()) {
+                if (isConstant(operand)
+                        && operand.source().orElseThrow() instanceof FieldInstruction field
+                        && operand.type().isClassOrInterface()
+                        && !ModelClassIndex.isKnownLibrary(ClassFiles.internalName(operand.type()))
+                        && !isEnum(operand.type(), classes)) {
+                    comparisons.add(new ConstantComparison(use.line(), field.name().stringValue()));
+                }
+            }
+        }
+        return comparisons;
     }
 
     /// Returns true if the operand was read from a static field.

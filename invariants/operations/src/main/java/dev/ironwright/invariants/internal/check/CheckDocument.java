@@ -25,6 +25,7 @@ import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.document.ViolationDetails;
+import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.loader.Sources;
 
 import java.util.ArrayList;
@@ -214,6 +215,15 @@ public record CheckDocument(LivenessReport checkResult, Sources sources, boolean
         out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.reachingGoal(goalName, trace)));
     }
 
+    /// Appends the kind of an undecided claim to its name.
+    private String withClaimKind(String claimName) {
+        boolean isGoal =
+                checkResult.report().instance().model().claims().stream()
+                        .anyMatch(claim ->
+                                claim.name().equals(claimName) && claim.is(Reachable.class));
+        return claimName + (isGoal ? " (goal)" : " (liveness claim)");
+    }
+
     /// Adds the warnings and the list of undecided claims to the report. Warnings about
     /// unreached goals are omitted, because the verdict already names them.
     private void addCaveats(DocumentBuilder out) {
@@ -246,7 +256,8 @@ public record CheckDocument(LivenessReport checkResult, Sources sources, boolean
         if (!undecidedClaims.isEmpty()) {
             out.addText(
                     "Undecided, because the search ended early: "
-                            + TextFormat.joinWithAnd(undecidedClaims)
+                            + TextFormat.joinWithAnd(
+                                    undecidedClaims.stream().map(this::withClaimKind).toList())
                             + ".");
         }
         checkResult.fairnessWarnings().forEach(out::addWarning);

@@ -91,6 +91,7 @@ public record CodeGeneration(
                 var evidence = evidenceFrom(report, comparisonCounts.cells());
                 var fullProject = project.checked(evidence).withRuntime();
                 writeProject(fullProject, editedFiles);
+                project.missingServerNotice().ifPresent(document::addMissingServerNotice);
                 var settingDifferences =
                         project.server().isPresent()
                                 ? ServerDefaults.describeDifferences(instance, serverSettings)
@@ -100,7 +101,8 @@ public record CodeGeneration(
                         GenerationResult.WrittenProject.of(fullProject, outputOptions.folder),
                         settingDifferences);
             }
-            case Conformance.Different mismatches -> document.mismatchResult(mismatches);
+            case Conformance.Different mismatches ->
+                    document.mismatchResult(mismatches, ConstantComparisons.describe(loadedModel));
             case Conformance.Uncompilable(var compileErrors) ->
                     document.uncompilableResult(compileErrors);
         };

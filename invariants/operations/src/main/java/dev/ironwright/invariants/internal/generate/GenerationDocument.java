@@ -47,6 +47,10 @@ final class GenerationDocument {
         }
     }
 
+    void addMissingServerNotice(String notice) {
+        out.addText(Severity.CAUTION, 1, notice);
+    }
+
     GenerationResult writtenResult(
             Conformance.Counts comparisonCounts,
             WrittenProject project,
@@ -85,11 +89,20 @@ final class GenerationDocument {
                 verdictSentence);
     }
 
-    GenerationResult mismatchResult(Conformance.Different mismatches) {
+    /// @param constantComparisons the places where the model applies `==` or `!=` to a constant
+    GenerationResult mismatchResult(
+            Conformance.Different mismatches, List<String> constantComparisons) {
         for (var mismatch : mismatches.first()) {
             out.addText(Severity.BAD, 1, "Step: " + mismatch.where());
             out.addDetail("model:     " + mismatch.expected());
             out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
+        }
+        if (!constantComparisons.isEmpty()) {
+            out.addText(
+                    "Possible cause: == and != compare a constant by identity in the model, but by"
+                        + " value in generated code, because messages and snapshots copy it. Use"
+                        + " equals, or give the constant a value that no other object has:");
+            constantComparisons.forEach(out::addDetail);
         }
         return rejectedResult(
                 "Different: ",

@@ -39,6 +39,7 @@ final class ClassCollector {
     private final Set<Declared> includedTypes = new LinkedHashSet<>();
 
     private final ServerMainFile serverFile;
+    private final Optional<String> serverObstacle;
     private final boolean runsAsServer;
 
     /// @param verbatimActions the actions to copy instead of rewriting
@@ -65,23 +66,31 @@ final class ClassCollector {
                         .map(role -> HostCode.of(modelSource, role, typeNames, verbatimActions))
                         .toList();
         this.serverFile = new ServerMainFile(layout, messageTypes, modelTitle, instance, typeNames);
-        this.runsAsServer = canRunAsServer();
+        this.serverObstacle = findServerObstacle();
+        this.runsAsServer = serverObstacle.isEmpty();
         collectDeclarations();
     }
 
-    /// Returns whether a runnable server can be generated, which requires that the model has
-    /// messages and uses only features that servers support.
-    private boolean canRunAsServer() {
+    private Optional<String> findServerObstacle() {
         if (messageTypes.isEmpty()) {
-            return false;
+            return Optional.of(
+                    "the model has no messages; declare a record that implements Message");
         }
         try {
             serverAdapters().forEach(HostAdapterFile::classCode);
             new CodecFile(layout, messageTypes, serverAdapters()).classCode();
-            return !serverFile.classCode().isEmpty();
-        } catch (Ungeneratable _) {
-            return false;
+            serverFile.classCode();
+            return Optional.empty();
+        } catch (Ungeneratable e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /// Returns why the project has no server, and the remedy; empty if it has one.
+    Optional<String> serverObstacle() {
+        return runsAsServer && serverAdapters().isEmpty()
+                ? Optional.of("every role is outside the service; add a role that runs as a server")
+                : serverObstacle;
     }
 
     /// Returns one source generator for each role that runs as a server. Each generates the

@@ -75,11 +75,14 @@ final class CodecFile {
                                 .collect(Collectors.joining("\n\n")));
     }
 
-    private List<Class<?>> messageTypes() {
+    private List<TypeToken<?>> messageTypes() {
         return messageTypes
                 .declaredRootInterface()
                 .map(messageRoot -> CodecTypes.concreteSubtypes(messageRoot.type()))
-                .orElseGet(messageTypes::concreteTypes);
+                .orElseGet(messageTypes::concreteTypes)
+                .stream()
+                .<TypeToken<?>>map(TypeToken::of)
+                .toList();
     }
 
     private String encodeMethodCode() {
@@ -112,7 +115,7 @@ final class CodecFile {
     }
 
     private String unionWriteMethod(
-            String methodSuffix, String unionTypeName, List<Class<?>> subtypes) {
+            String methodSuffix, String unionTypeName, List<TypeToken<?>> subtypes) {
         var switchCases = new ArrayList<String>();
         for (int tag = 0; tag < subtypes.size(); tag++) {
             switchCases.add(writeCaseCode(subtypes.get(tag), tag));
@@ -130,13 +133,13 @@ final class CodecFile {
                         Indent.allLines(8, String.join("\n", switchCases)));
     }
 
-    private String writeCaseCode(Class<?> type, int tag) {
-        var typeName = codecExpressions.shortClassName(type);
-        if (type.isEnum()) {
+    private String writeCaseCode(TypeToken<?> type, int tag) {
+        var typeName = codecExpressions.genericTypeName(type);
+        if (type.getRawType().isEnum()) {
             return "case %s it -> {\n    to.tag(%d);\n    to.constant(it);\n}"
                     .formatted(typeName, tag);
         }
-        var components = CodecTypes.components(TypeToken.of(type));
+        var components = CodecTypes.components(type);
         if (components.isEmpty()) {
             return "case %s _ -> to.tag(%d);".formatted(typeName, tag);
         }
@@ -154,16 +157,16 @@ final class CodecFile {
     }
 
     private String unionReadMethod(
-            String methodSuffix, String unionTypeName, List<Class<?>> subtypes) {
+            String methodSuffix, String unionTypeName, List<TypeToken<?>> subtypes) {
         var switchCases = new ArrayList<String>();
         for (int tag = 0; tag < subtypes.size(); tag++) {
             var subtype = subtypes.get(tag);
             var readExpression =
-                    subtype.isEnum()
+                    subtype.getRawType().isEnum()
                             ? "from.constant("
-                                    + codecExpressions.shortClassName(subtype)
+                                    + codecExpressions.shortClassName(subtype.getRawType())
                                     + ".class)"
-                            : readRecordExpression(TypeToken.of(subtype));
+                            : readRecordExpression(subtype);
             switchCases.add("case %d -> %s;".formatted(tag, readExpression));
         }
         return """
@@ -257,16 +260,14 @@ final class CodecFile {
 
     private List<String> typeCodecMethods(TypeToken<?> type, String methodSuffix) {
         if (type.getRawType().isSealed()) {
-            var subtypes = CodecTypes.concreteSubtypes(type.getRawType());
+            var subtypes = CodecTypes.concreteSubtypes(type);
+            var unionTypeName =
+                    CodecTypes.parameterizedSubtypes(type).isPresent()
+                            ? codecExpressions.genericTypeName(type)
+                            : codecExpressions.shortClassName(type.getRawType());
             return List.of(
-                    unionWriteMethod(
-                            methodSuffix,
-                            codecExpressions.shortClassName(type.getRawType()),
-                            subtypes),
-                    unionReadMethod(
-                            methodSuffix,
-                            codecExpressions.shortClassName(type.getRawType()),
-                            subtypes));
+                    unionWriteMethod(methodSuffix, unionTypeName, subtypes),
+                    unionReadMethod(methodSuffix, unionTypeName, subtypes));
         }
         if (CodecTypes.hasAddedComponent(type.getRawType())) {
             return extendedRecordMethods(type, methodSuffix);

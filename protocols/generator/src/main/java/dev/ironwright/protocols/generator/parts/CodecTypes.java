@@ -7,13 +7,16 @@ import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.model.Records;
 
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Lists the subtypes of sealed types and the components of records, for codec generation.
@@ -48,6 +51,39 @@ final class CodecTypes {
                             .formatted(sealedType.getSimpleName(), subtypes.size(), MAX_SUBTYPES));
         }
         return subtypes;
+    }
+
+    /// Returns the concrete subtypes of a sealed type, such as `Cons<String>` for `Log<String>`.
+    /// They are raw types unless the sealed type's arguments determine those of every subtype.
+    static List<TypeToken<?>> concreteSubtypes(TypeToken<?> sealedType) {
+        var subtypes = concreteSubtypes(sealedType.getRawType());
+        return parameterizedSubtypes(sealedType)
+                .orElseGet(() -> subtypes.stream().<TypeToken<?>>map(TypeToken::of).toList());
+    }
+
+    /// Returns the concrete subtypes with their type arguments, if all of them can be inferred.
+    static Optional<List<TypeToken<?>>> parameterizedSubtypes(TypeToken<?> sealedType) {
+        if (!isFullyParameterized(sealedType.getType())) {
+            return Optional.empty();
+        }
+        var subtypes = new ArrayList<TypeToken<?>>();
+        for (var subtype : concreteSubtypes(sealedType.getRawType())) {
+            try {
+                subtypes.add(sealedType.getSubtype(subtype));
+            } catch (IllegalArgumentException _) {
+                return Optional.empty(); // The subtype fixes a different type argument.
+            }
+        }
+        return subtypes.stream().allMatch(subtype -> isFullyParameterized(subtype.getType()))
+                ? Optional.of(subtypes)
+                : Optional.empty();
+    }
+
+    /// Returns true if a type has arguments, and they contain no wildcard or type variable.
+    private static boolean isFullyParameterized(Type type) {
+        return type instanceof ParameterizedType parameterizedType
+                && Arrays.stream(parameterizedType.getActualTypeArguments())
+                        .allMatch(it -> it instanceof Class<?> || isFullyParameterized(it));
     }
 
     /// Returns the components of a record, with its type arguments substituted.
@@ -120,9 +156,9 @@ final class CodecTypes {
     private static List<Encoding> nestedEncodings(TypeToken<?> type) {
         return type.getRawType().isRecord()
                 ? components(type).stream().map(EncodedComponent::encoding).toList()
-                : concreteSubtypes(type.getRawType()).stream()
-                        .filter(Class::isRecord)
-                        .<Encoding>map(subtype -> new Encoding.ModelType(TypeToken.of(subtype)))
+                : concreteSubtypes(type).stream()
+                        .filter(subtype -> subtype.getRawType().isRecord())
+                        .<Encoding>map(Encoding.ModelType::new)
                         .toList();
     }
 }

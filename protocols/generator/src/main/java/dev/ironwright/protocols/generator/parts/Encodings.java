@@ -8,6 +8,7 @@ import dev.ironwright.protocols.generator.source.Ungeneratable;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -36,6 +37,9 @@ final class Encodings {
                     Map.entry(Double.class, new Encoding.Primitive("float64", 8)),
                     Map.entry(String.class, new Encoding.Primitive("string", 4)),
                     Map.entry(HostId.class, new Encoding.Primitive("hostId", 8)));
+
+    /// The maximum number of generic types in one type expression.
+    private static final int MAX_GENERIC_TYPES = 32;
 
     private Encodings() {}
 
@@ -73,10 +77,23 @@ final class Encodings {
             return new Encoding.EnumValue(rawType);
         }
         if (rawType.isRecord() || rawType.isSealed()) {
+            if (type.toString().chars().filter(it -> it == '<').count() > MAX_GENERIC_TYPES) {
+                throw new Ungeneratable(
+                        ("cannot serialize %s, because its type arguments grow without limit;"
+                                        + " give a recursive type the same arguments at each level")
+                                .formatted(componentName));
+            }
             return new Encoding.ModelType(type);
         }
         if (isSelfSerializing(rawType)) {
             return new Encoding.SelfSerializing(rawType);
+        }
+        if (type.getType() instanceof TypeVariable<?>) {
+            throw new Ungeneratable(
+                    ("cannot serialize %s, because its type argument %s is unknown; use no raw"
+                                    + " types or wildcards, and give each subtype of a generic"
+                                    + " sealed type the same type parameters")
+                            .formatted(componentName, type));
         }
         throw new Ungeneratable(
                 "cannot serialize %s of type %s;".formatted(componentName, type)

@@ -308,7 +308,8 @@ public final class Projects {
                 serverClassName().isPresent()
                         ? Optional.of(ClusterConfigFile.firstServerName(instance))
                         : Optional.empty(),
-                extensionInterfaces());
+                extensionInterfaces(),
+                classCollector.serverObstacle());
     }
 
     private List<Readme.Open> extensionInterfaces() {

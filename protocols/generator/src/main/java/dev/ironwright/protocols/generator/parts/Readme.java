@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 /// @param choice the name of the class that resolves nondeterministic choices
 /// @param server the name of one server, if the project has servers
 /// @param open the extension interfaces
+/// @param serverObstacle why the project has no servers, and the remedy
 public record Readme(
         String title,
         List<String> story,
@@ -34,7 +35,36 @@ public record Readme(
         String step,
         String choice,
         Optional<String> server,
-        List<Open> open) {
+        List<Open> open,
+        Optional<String> serverObstacle) {
+
+    /// Creates a README that does not explain the absence of servers.
+    public Readme(
+            String title,
+            List<String> story,
+            String source,
+            Network network,
+            List<Host> hosts,
+            String bounds,
+            Optional<String> codec,
+            String step,
+            String choice,
+            Optional<String> server,
+            List<Open> open) {
+        this(
+                title,
+                story,
+                source,
+                network,
+                hosts,
+                bounds,
+                codec,
+                step,
+                choice,
+                server,
+                open,
+                Optional.empty());
+    }
 
     /// Creates the README of a project without servers or extension interfaces.
     public Readme(
@@ -60,6 +90,9 @@ public record Readme(
                 Optional.empty(),
                 List.of());
     }
+
+    /// Starts the line that explains why a project has no servers.
+    public static final String NO_SERVER = "No server was generated: ";
 
     /// The heading of the section that reports the check.
     public static final String CHECKED = "## How it was checked\n\n";
@@ -95,6 +128,7 @@ public record Readme(
         markdownBlocks.add("## Contents");
         markdownBlocks.add(contentsSection());
         server.ifPresent(name -> markdownBlocks.add(runningServersSection(name)));
+        serverObstacle.ifPresent(obstacle -> markdownBlocks.add(NO_SERVER + obstacle + "."));
         open.forEach(
                 extensionInterface -> markdownBlocks.add(extensionSection(extensionInterface)));
         markdownBlocks.add(CHECKED + checkSummary + AFTER_CHECKED);

@@ -49,9 +49,8 @@ final class SampleValues {
             return Optional.empty();
         }
         if (!rawType.isRecord()) {
-            var subtypes = CodecTypes.concreteSubtypes(rawType);
-            return sampleModelType(
-                    TypeToken.of(subtypes.get(seed % subtypes.size())), seed, nestingDepth + 1);
+            var subtypes = CodecTypes.concreteSubtypes(type);
+            return sampleModelType(subtypes.get(seed % subtypes.size()), seed, nestingDepth + 1);
         }
         var componentSamples = new ArrayList<Sample>();
         for (var component : CodecTypes.components(type)) {
