@@ -40,6 +40,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -201,7 +203,7 @@ record SymmetryRenaming(
                 sortedCopy.addAll(renamedElements);
                 yield Collections.unmodifiableNavigableSet(sortedCopy);
             }
-            case Set<?> _ when ValueOrder.hasOwnOrder(values) ->
+            case Set<?> _ when needsSequencedCopy(values, values) ->
                     Collections.unmodifiableSequencedSet(new LinkedHashSet<>(renamedElements));
             case Set<?> _ when isUnmodifiableView(values) ->
                     Collections.unmodifiableSet(new LinkedHashSet<>(renamedElements));
@@ -237,19 +239,12 @@ record SymmetryRenaming(
                 sortedCopy.putAll(renamedEntries);
                 yield Collections.unmodifiableNavigableMap(sortedCopy);
             }
-            case Map<?, ?> _ when ValueOrder.hasOwnOrder(originalMap.keySet()) ->
+            case Map<?, ?> _ when needsSequencedCopy(originalMap, originalMap.keySet()) ->
                     Collections.unmodifiableSequencedMap(renamedEntries);
             case Map<?, ?> _ when isUnmodifiableView(originalMap) ->
                     Collections.unmodifiableMap(renamedEntries);
             default -> StableMap.copyOf(renamedEntries);
         };
-    }
-
-    /// Returns true if the container is a wrapper from a `Collections.unmodifiable…` method.
-    /// The wrapped container may have a defined iteration order that the wrapper does not
-    /// report.
-    private static boolean isUnmodifiableView(Object container) {
-        return container.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
     }
 
     private Object renameMultimap(Multimap<?, ?> originalMultimap) {
@@ -260,5 +255,22 @@ record SymmetryRenaming(
         return originalMultimap instanceof SetMultimap<?, ?>
                 ? ImmutableSetMultimap.copyOf(renamedEntries)
                 : ImmutableListMultimap.copyOf(renamedEntries);
+    }
+
+    /// Returns true if a set or map is sequenced or has its own order. The JDK reports an order for
+    /// every set with one element, so that alone does not count.
+    private static boolean needsSequencedCopy(Object container, Collection<?> keys) {
+        return container instanceof SequencedCollection<?>
+                || container instanceof SequencedMap<?, ?>
+                || keys.size() > 1
+                        && !isUnmodifiableView(container)
+                        && ValueOrder.hasOwnOrder(keys);
+    }
+
+    /// Returns true if the container is a wrapper from a `Collections.unmodifiable…` method.
+    /// The wrapped container may have a defined iteration order that the wrapper does not
+    /// report.
+    private static boolean isUnmodifiableView(Object container) {
+        return container.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
     }
 }

@@ -125,7 +125,9 @@ class ReductionAdviceTest {
     @Test
     void suggestsDeclaringSymmetricHostsAndValues() {
         var report = report(ballots(Map.of()), PLAN);
-        var voters = find(report, VOTERS).orElseThrow();
+        var voters =
+                find(report, VOTERS)
+                        .orElseThrow(() -> new AssertionError(report.rejectionReasons()));
         assertEquals(Optional.of(".symmetric(Voter.class)"), voters.codeToAdd());
         assertTrue(
                 voters.expectedGain().isMeasured() && voters.expectedGain().factor() > 4,
