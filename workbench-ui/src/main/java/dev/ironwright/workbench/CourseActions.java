@@ -195,6 +195,18 @@ public final class CourseActions {
         return installedCourse.orElseThrow().modelPathOf(openLab.folder());
     }
 
+    /// Shows the Model page. If a scenario of the open lab has replaced the student's model with a
+    /// built-in one, reopens the student's model, so that Run checks the student's code.
+    void showModelPage() {
+        var openLab = lab.labProperty().get();
+        var modelName = source.modelNameOrPathProperty().get();
+        if (openLab.isPresent() && !workbench.library().isFilePath(modelName)) {
+            withLabModel(openLab.get(), () -> {});
+        } else {
+            workbench.pageProperty().set(Page.MODEL);
+        }
+    }
+
     /// Shows a source file of the lab in the editor, which may contain a scenario's model instead.
     void editFile(Lab openLab, Path file) {
         withLabModel(

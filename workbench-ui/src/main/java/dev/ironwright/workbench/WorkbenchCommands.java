@@ -221,7 +221,11 @@ record WorkbenchCommands(
             return new PageCommands(
                     pageCommand(
                             workbench, "Start page", Feather.HOME, "Shortcut+Shift+H", Page.START),
-                    pageCommand(workbench, "Model", Feather.FILE_TEXT, "Shortcut+1", Page.MODEL),
+                    new Command(
+                            "Model",
+                            Feather.FILE_TEXT,
+                            List.of("Shortcut+1"),
+                            () -> workbench.course().showModelPage()),
                     pageCommand(workbench, "Search", Feather.ACTIVITY, "Shortcut+2", Page.SEARCH),
                     pageCommand(workbench, "Trace", Feather.GIT_COMMIT, "Shortcut+3", Page.TRACE),
                     pageCommand(workbench, "Explore", Feather.COMPASS, "Shortcut+4", Page.EXPLORE),

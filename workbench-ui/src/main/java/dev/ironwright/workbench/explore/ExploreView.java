@@ -59,6 +59,7 @@ public final class ExploreView extends StackPane {
     private final SplitPane detailsSplit = new SplitPane();
     private final SplitPane centreSplit = verticalSplit();
     private final SplitPane columnsSplit = new SplitPane();
+    private double networkBarHeight;
     private boolean dividersPositioned;
 
     public ExploreView(
@@ -129,6 +130,9 @@ public final class ExploreView extends StackPane {
                         context.onReplay(),
                         context.onShowClaimSource());
         var networkBar = new NetworkBar(viewModel);
+        networkBar.heightProperty().subscribe(() -> makeRoomFor(networkBar));
+        networkBar.visibleProperty().subscribe(() -> makeRoomFor(networkBar));
+
         var diagramPane =
                 createDiagramPane(
                         new SequenceDiagramView(viewModel.traceViewModel(), palette),
@@ -211,14 +215,21 @@ public final class ExploreView extends StackPane {
         detailsSplit.setDividerPositions(isComparing ? 0.42 : 0.6);
     }
 
+    /// Enlarges the host area by the height of the network bar, so that packets stay in view.
+    private void makeRoomFor(NetworkBar networkBar) {
+        networkBarHeight = networkBar.isVisible() ? networkBar.getHeight() : 0;
+        Platform.runLater(this::positionHostsDivider);
+    }
+
     private void positionHostsDivider() {
         int rowCount = hostsView.rowCountProperty().get();
-        double height = HOSTS_VIEW_HEIGHT + (rowCount - 1) * EXTRA_HOST_ROW_HEIGHT;
+        double height =
+                HOSTS_VIEW_HEIGHT + (rowCount - 1) * EXTRA_HOST_ROW_HEIGHT + networkBarHeight;
         centreSplit.setDividerPositions(
                 Math.clamp(
                         height / Math.max(1, centreSplit.getHeight()),
                         0.35,
-                        rowCount > 1 ? 0.7 : 0.55));
+                        rowCount > 1 || networkBarHeight > 0 ? 0.7 : 0.55));
     }
 
     private static SplitPane verticalSplit() {

@@ -64,7 +64,9 @@ class CourseWindowTest {
             var failedGrade = awaitGrade(window);
             assertTrue(failedGrade.levelResults().getFirst().hasPassed());
             assertTrue(window.text("#level-2 .level-points").startsWith("0 of "));
-            assertTrue(window.text("#level-2 .level-hint").contains("voted in both ballots"));
+            assertTrue(
+                    window.text("#level-2 .level-hint")
+                            .contains("voted for the first chosen value"));
             window.screenshot("course-lab-failed");
             window.click("#level-2 .level-counterexample");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
@@ -109,6 +111,7 @@ class CourseWindowTest {
             window.click("#lab-file-handout-two-holders-scenario");
             window.await(window.model().modelTitle(), "lock:ignores-epochs"::equals);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+            awaitEditor(window, "HandOver.java");
 
             // Both buttons fire in one event, so that the grader cannot finish in between.
             var lab = window.model().course().lab();
