@@ -40,7 +40,12 @@ class StatisticTilesTest {
         assertEquals(
                 List.of(
                         new CoverageRow(
-                                "action", "Hand", "12", "5", "over 9 · has no token 3", false),
+                                "action",
+                                "Hand",
+                                "12",
+                                "5",
+                                "over (9 times) · has no token (3 times)",
+                                false),
                         new CoverageRow("action", "Take", "0", "0", "", true),
                         new CoverageRow(
                                 "invariant",
