@@ -1,7 +1,5 @@
 package dev.ironwright.protocols.internal.bytecode;
 
-import dev.ironwright.protocols.internal.collect.ValueHash;
-
 import java.util.Optional;
 import java.util.regex.Pattern;
 
