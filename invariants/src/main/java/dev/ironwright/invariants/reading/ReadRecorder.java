@@ -206,6 +206,7 @@ public final class ReadRecorder {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only this very object is linked to the first.
     private synchronized int recordComparison(Object firstObject, @Nullable Object secondObject) {
         var linkedVersion = linkedVersionsByValue.get(firstObject);
         if (linkedVersion != null && linkedVersion.otherVersion == secondObject) {

@@ -267,7 +267,9 @@ final class ObjectCopier {
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
-            var reverseCopier = new ObjectCopier(/* from= */ targetLoader, /* to= */ sourceLoader);
+            var reverseCopier =
+                    new ObjectCopier(
+                            /* sourceLoader= */ targetLoader, /* targetLoader= */ sourceLoader);
             var parameterTypes =
                     Arrays.stream(method.getParameterTypes())
                             .map(reverseCopier::inTargetLoader)

@@ -3,7 +3,7 @@ package dev.ironwright.protocols.internal.bytecode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The methods that can return an identity hash code, and their replacements in [ValueHash]. The
+/// The methods that can return an identity hash code, and their replacements in `ValueHash`. The
 /// loader applies this table to class files and the generator applies it to source text.
 public final class HashReplacements {
 
