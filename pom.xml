@@ -41,6 +41,7 @@
     <module>explorer</module>
     <module>invariants</module>
     <module>invariants/induction</module>
+    <module>invariants/prover</module>
     <module>invariants/reports</module>
     <module>invariants/diagrams</module>
     <module>invariants/operations</module>
@@ -81,6 +82,8 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <pdfbox.graphics2d.version>3.0.5</pdfbox.graphics2d.version>
     <sat4j.version>2.3.6</sat4j.version>
+    <!-- The solver strategy is tuned for this version; see decision 0065. -->
+    <z3.version>4.14.1</z3.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
@@ -144,6 +147,11 @@
       <dependency>
         <groupId>dev.ironwright</groupId>
         <artifactId>ironwright-induction</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-prover</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

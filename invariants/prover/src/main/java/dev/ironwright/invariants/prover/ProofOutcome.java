@@ -1,0 +1,72 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.List;
+import java.util.Optional;
+
+/// How an attempt to prove a model's claims ended.
+public sealed interface ProofOutcome {
+
+    /// Every requested claim holds in all reachable states, for all values of the bounds.
+    record Proved() implements ProofOutcome {}
+
+    /// The explorer reached a violation or a modelling error, so no proof exists.
+    ///
+    /// @param search the search, with its bounds; its verdict is `Violated` or `Failed`
+    record Violated(OpenObligation obligation, Report search) implements ProofOutcome {}
+
+    /// The invariants are not inductive at some bounds. They may hold, but need more lemmas.
+    ///
+    /// @param induction the refuted induction check, with its bounds and counterexamples
+    record NotInductive(OpenObligation obligation, InductionReport induction)
+            implements ProofOutcome {}
+
+    /// Neither a proof nor a counterexample was found.
+    ///
+    /// @param obligation the first obligation that stayed open; empty if the run was stopped
+    ///     before any failed
+    /// @param searchedInstances the instances that were searched for a counterexample
+    record Undecided(
+            Cause cause, Optional<OpenObligation> obligation, List<Instance> searchedInstances)
+            implements ProofOutcome {
+
+        /// The reason why a proof is incomplete.
+        public enum Cause {
+            /// The solver did not discharge an obligation within its resource limits.
+            SOLVER,
+            TIME_LIMIT,
+            CANCELLED
+        }
+
+        public Undecided {
+            searchedInstances = List.copyOf(searchedInstances);
+        }
+    }
+
+    /// The model uses Java or a modelling feature that the prover does not translate.
+    ///
+    /// @param construct a noun phrase, such as `a while loop`
+    /// @param file the name of the source file
+    /// @param line the line number, or 0 if the model has no sources
+    /// @param remedy a sentence that gives a supported alternative, if there is one
+    record Unsupported(String construct, String file, int line, Optional<String> remedy)
+            implements ProofOutcome {}
+
+    /// The solver's native library cannot be loaded on this platform.
+    record SolverUnavailable(String reason) implements ProofOutcome {}
+
+    /// Returns the outcome's name in reports and on the command line.
+    default String label() {
+        return switch (this) {
+            case Proved _ -> "proved";
+            case Violated _ -> "violated";
+            case NotInductive _ -> "not-inductive";
+            case Undecided _ -> "unknown";
+            case Unsupported _ -> "unsupported";
+            case SolverUnavailable _ -> "solver-unavailable";
+        };
+    }
+}

@@ -1,0 +1,64 @@
+package dev.ironwright.invariants.prover;
+
+import com.google.common.collect.ImmutableMap;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// The result of an attempt to prove a model's claims for all values of its bounds.
+///
+/// @param provedClaims the claims and lemmas that were proved; empty unless the outcome is
+///     [ProofOutcome.Proved]
+/// @param omittedClaims the reason for each claim that is not part of the proof, by name: a
+///     liveness claim, a goal, or an unrequested lemma that is unsupported or was not proved
+/// @param parameters the bounds that the proof ranges over, such as `hosts >= 2`
+/// @param assumptions the sentences that state what is assumed about bounds and executions
+/// @param generatedInvariants the roles, routes and domains that were guessed and then proved
+public record ProofReport(
+        ProofOutcome outcome,
+        List<String> provedClaims,
+        Map<String, String> omittedClaims,
+        List<String> parameters,
+        List<String> assumptions,
+        List<String> generatedInvariants,
+        Statistics statistics) {
+
+    /// The components on whose correctness every proof depends.
+    public static final List<String> TRUSTED_PARTS =
+            List.of(
+                    "the translation from Java to logic",
+                    "the axioms about the sizes of finite sets",
+                    "the Z3 solver");
+
+    /// The work that a run did.
+    ///
+    /// @param obligationCount the number of discharged obligations
+    /// @param solverCallCount the number of solver queries
+    /// @param comparisonCount the number of formula values that were compared with the compiled
+    ///     model
+    /// @param validatedBounds the bounds of those comparisons, such as `hosts=3 epochs=4`
+    public record Statistics(
+            int obligationCount,
+            int solverCallCount,
+            int comparisonCount,
+            List<String> validatedBounds,
+            Duration elapsed) {
+
+        public Statistics {
+            validatedBounds = List.copyOf(validatedBounds);
+        }
+    }
+
+    public ProofReport {
+        provedClaims = List.copyOf(provedClaims);
+        omittedClaims = ImmutableMap.copyOf(omittedClaims);
+        parameters = List.copyOf(parameters);
+        assumptions = List.copyOf(assumptions);
+        generatedInvariants = List.copyOf(generatedInvariants);
+    }
+
+    public boolean isProved() {
+        return outcome instanceof ProofOutcome.Proved;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.ironwright.invariants.prover;
+
+import com.google.common.collect.ImmutableMap;
+
+import dev.ironwright.protocols.Network;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The options of a proof. Derive a request from [#DEFAULT].
+///
+/// @param propertyNames the claims that must be proved, or empty for all safety claims; the
+///     model's other invariants serve as lemmas as far as they can be proved
+/// @param scope the configurations that the proof must cover
+/// @param seed the solver's random seed
+/// @param emitDirectory the directory that receives each solver query as an SMT-LIB file
+/// @param timeLimit the time after which the proof is abandoned; it affects no other result
+/// @param searchesCounterexamples whether a failed proof is followed by a search for a concrete
+///     counterexample
+public record ProofRequest(
+        List<String> propertyNames,
+        Scope scope,
+        int seed,
+        Optional<Path> emitDirectory,
+        Duration timeLimit,
+        boolean searchesCounterexamples) {
+
+    /// All safety claims, for all values of the bounds, in at most ten minutes.
+    public static final ProofRequest DEFAULT =
+            new ProofRequest(
+                    List.of(), Scope.ALL, 0, Optional.empty(), Duration.ofMinutes(10), true);
+
+    /// Restrictions on the configurations that a proof covers.
+    ///
+    /// @param keptMaximums the bounds whose `@Range` maximum is assumed
+    /// @param fixedBounds the bounds that have one value, in command-line syntax
+    /// @param network the network that replaces the model's own
+    public record Scope(
+            List<String> keptMaximums, Map<String, String> fixedBounds, Optional<Network> network) {
+
+        /// No restrictions.
+        public static final Scope ALL = new Scope(List.of(), Map.of(), Optional.empty());
+
+        public Scope {
+            keptMaximums = List.copyOf(keptMaximums);
+            fixedBounds = ImmutableMap.copyOf(fixedBounds);
+        }
+    }
+
+    public ProofRequest {
+        propertyNames = List.copyOf(propertyNames);
+    }
+
+    public ProofRequest withProperties(List<String> claimNames) {
+        return new ProofRequest(
+                claimNames, scope, seed, emitDirectory, timeLimit, searchesCounterexamples);
+    }
+
+    public ProofRequest withKeptMaximums(List<String> boundNames) {
+        return withScope(new Scope(boundNames, scope.fixedBounds, scope.network));
+    }
+
+    public ProofRequest withFixedBounds(Map<String, String> settings) {
+        return withScope(new Scope(scope.keptMaximums, settings, scope.network));
+    }
+
+    public ProofRequest withNetwork(Network network) {
+        return withScope(new Scope(scope.keptMaximums, scope.fixedBounds, Optional.of(network)));
+    }
+
+    private ProofRequest withScope(Scope newScope) {
+        return new ProofRequest(
+                propertyNames, newScope, seed, emitDirectory, timeLimit, searchesCounterexamples);
+    }
+
+    public ProofRequest withSeed(int solverSeed) {
+        return new ProofRequest(
+                propertyNames,
+                scope,
+                solverSeed,
+                emitDirectory,
+                timeLimit,
+                searchesCounterexamples);
+    }
+
+    public ProofRequest withEmitDirectory(Path directory) {
+        return new ProofRequest(
+                propertyNames,
+                scope,
+                seed,
+                Optional.of(directory),
+                timeLimit,
+                searchesCounterexamples);
+    }
+
+    public ProofRequest withTimeLimit(Duration limit) {
+        return new ProofRequest(
+                propertyNames, scope, seed, emitDirectory, limit, searchesCounterexamples);
+    }
+
+    public ProofRequest withCounterexampleSearch(boolean enabled) {
+        return new ProofRequest(propertyNames, scope, seed, emitDirectory, timeLimit, enabled);
+    }
+}
