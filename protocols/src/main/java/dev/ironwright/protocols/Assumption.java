@@ -3,6 +3,7 @@ package dev.ironwright.protocols;
 /// A protocol-wide declaration in a [Setup], such as fairness, symmetry or a fault model.
 public sealed interface Assumption
         permits Deployment,
+                Setup.MayStop,
                 Setup.PairAgreement,
                 Setup.Symmetry,
                 Fairness,

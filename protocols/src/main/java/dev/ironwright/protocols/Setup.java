@@ -90,6 +90,9 @@ public record Setup(
             Class<H> role, BiPredicate<At<H>, At<H>> holds, Optional<StackTraceElement> written)
             implements Assumption {}
 
+    /// Declares that every state is a valid terminal state; see [#mayStop].
+    public record MayStop() implements Assumption {}
+
     /// A set of interchangeable hosts or values, for symmetry reduction.
     public sealed interface Symmetry extends Assumption {
 
@@ -160,12 +163,26 @@ public record Setup(
     }
 
     /// Declares shared variables and their possible initial values.
+    ///
+    /// A single collection lists the initial values, unless the actions declare the shared
+    /// variables to be such a collection.
     public Setup shared(Object firstInitialValue, Object... otherInitialValues) {
         RepeatedSettings.reportIfReplaced(!shared.isEmpty(), "shared");
         var initialValues = new ArrayList<>();
         initialValues.add(firstInitialValue);
         initialValues.addAll(List.of(otherInitialValues));
         return new Setup(roles, network, initialValues, ghost, agreements, assumptions);
+    }
+
+    /// Allows the protocol to stop in any state, so that no state is a deadlock. This is
+    /// equivalent to a [Final] claim that always holds. Liveness claims are not affected.
+    public Setup mayStop() {
+        return withAssumptions(List.of(new MayStop()));
+    }
+
+    /// Returns whether [#mayStop] was declared.
+    public boolean allowsStopping() {
+        return assumptions.contains(new MayStop());
     }
 
     /// Declares ghost variables and their initial value.

@@ -266,6 +266,9 @@ public final class SymbolicRun {
             }
             terminalStates = claimResult.failingSet();
         }
+        if (engine.context.transitionTables().instance().setup().allowsStopping()) {
+            return;
+        }
         terminalStates = diagrams.difference(terminalStates, allClockBlockedStates);
         int clockBlockedStates = statesBlockedByClocks(terminalStates);
         allClockBlockedStates = diagrams.union(allClockBlockedStates, clockBlockedStates);

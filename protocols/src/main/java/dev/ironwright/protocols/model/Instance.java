@@ -36,7 +36,7 @@ public record Instance(
 
     static Instance of(Model declaredModel, Record bounds, Optional<Network> networkOverride) {
         var model = declaredModel.withClaimsEnabledBy(bounds);
-        var declaredSetup = setup(model, bounds);
+        var declaredSetup = InitialSharedValues.expandCollection(model, setup(model, bounds));
         var setup = networkOverride.map(declaredSetup::over).orElse(declaredSetup);
         new ModelValidator(setup).check(model);
         return of(model, bounds, setup);

@@ -420,7 +420,7 @@ public final class ClaimMonitor implements InternalMonitor {
                 return true;
             }
         }
-        return false;
+        return transitionTables.instance().setup().allowsStopping();
     }
 
     @Override

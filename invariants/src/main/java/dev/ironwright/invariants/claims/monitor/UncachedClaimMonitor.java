@@ -36,6 +36,7 @@ final class UncachedClaimMonitor implements DefaultMonitor {
     private final ClaimCheck[] stepClaimChecks;
     private final ClaimCheck[] goalChecks;
     private final ClaimCheck[] finalStateChecks;
+    private final boolean allowsStopping;
     private final @Nullable ClaimCheck[] checksByClaimIndex;
 
     /// One claim of the model.
@@ -114,6 +115,7 @@ final class UncachedClaimMonitor implements DefaultMonitor {
                                 claimType.is(StepInvariant.class)
                                         || claimType.is(Refinement.class));
         goalChecks = createChecks(transitionTables, claimType -> claimType.is(Reachable.class));
+        allowsStopping = transitionTables.instance().setup().allowsStopping();
         finalStateChecks = createChecks(transitionTables, claimType -> claimType.is(Final.class));
     }
 
@@ -207,6 +209,7 @@ final class UncachedClaimMonitor implements DefaultMonitor {
 
     @Override
     public boolean isFinal(int[] state) {
-        return Stream.of(finalStateChecks).anyMatch(check -> check.holdsFromScratch(state, state));
+        return Stream.of(finalStateChecks).anyMatch(check -> check.holdsFromScratch(state, state))
+                || allowsStopping;
     }
 }
