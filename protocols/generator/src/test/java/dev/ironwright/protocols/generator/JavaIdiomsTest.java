@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,6 +61,46 @@ class JavaIdiomsTest {
                         .collect(Collectors.toMap(GeneratedFile::path, GeneratedFile::text));
         var classes = InMemory.compile(project.sources()).classes();
         assertEquals(List.of(), InMemory.compile(tests, List.of("-proc:none"), classes).errors());
+    }
+
+    @Test
+    void recordCopiesBecomeAssignmentsAndPlainMethods() {
+        generatedServerCompilesAndMatchesModel("record-copies");
+        var code = generatedCode("record-copies");
+        assertContains(
+                code,
+                "commit = log.size(); log = append(log, view);",
+                "int newCommit = view; nextView(); commit = newCommit;",
+                "lease.withTerm(3).withLevel(1).withExpiry(5)",
+                "public Lease copyWithTerm(int term) {",
+                "become(snapshot().withLow(in.message().value() + 1).withLow(0));");
+        for (var absentText : List.of("Copyable", ".with(", "withRenewed", "withHops", ".step(")) {
+            assertFalse(code.contains(absentText), absentText);
+        }
+    }
+
+    @Test
+    void valueOperationsAreImportedUnlessAGeneratedMethodHidesThem() {
+        generatedServerCompilesAndMatchesModel("value-operations");
+        assertContains(
+                generatedCode("value-operations"),
+                "import static store.runtime.Values.append;",
+                "queue = append(queue, 3);",
+                "table = Values.remove(table, 1);");
+    }
+
+    /// Returns the sources outside the support package, with each run of whitespace as one space.
+    private static String generatedCode(String idiom) {
+        return Generator.generate(load(text(idiom))).sources().entrySet().stream()
+                .filter(file -> !file.getKey().contains("/runtime/"))
+                .map(file -> file.getValue().replaceAll("\\s+", " "))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static void assertContains(String code, String... fragments) {
+        for (var fragment : fragments) {
+            assertTrue(code.contains(fragment), () -> fragment + " is missing from " + code);
+        }
     }
 
     @Test

@@ -156,22 +156,37 @@ final class ClassCollector {
                     .forEach(this::includeType);
             for (var role : roles()) {
                 if (typeNames.states().contains(role.host())) {
-                    stateRecordCodeByHost.computeIfAbsent(
-                            role.host(),
-                            _ ->
-                                    new TypeDeclarationCopier(
-                                                    layout,
-                                                    messageTypes,
-                                                    typeNames.insideCopy(role, role.state()))
-                                            .stateRecordSource(role));
+                    stateRecordCodeByHost.computeIfAbsent(role.host(), _ -> stateRecordCode(role));
                 }
             }
             sharedMembers.copyUsedMembers();
         } while (previousDeclarationCount != declarationCount());
+        if (typeNames.table().usesCopyMethods()) {
+            copyTypesAgain();
+        }
         generateHostClasses();
         sharedMembers
                 .classText()
                 .ifPresent(text -> codeByClass.put(modelSource.protocol().name(), text));
+    }
+
+    private String stateRecordCode(Role role) {
+        return new TypeDeclarationCopier(
+                        layout, messageTypes, typeNames.insideCopy(role, role.state()))
+                .stateRecordSource(role);
+    }
+
+    /// Gives the records the copy methods whose calls were found after the records were copied.
+    private void copyTypesAgain() {
+        if (!messageTypes.isEmpty() && messageTypes.declaredRootInterface().isEmpty()) {
+            codeByClass.put(messageTypes.rootInterfaceName(), typeText.rootMessageInterface());
+        }
+        for (var type : includedTypes) {
+            codeByClass.computeIfPresent(type.name(), (_, _) -> typeText.topLevelDeclaration(type));
+        }
+        for (var role : roles()) {
+            stateRecordCodeByHost.computeIfPresent(role.host(), (_, _) -> stateRecordCode(role));
+        }
     }
 
     private int declarationCount() {

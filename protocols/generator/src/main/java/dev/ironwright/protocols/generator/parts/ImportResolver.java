@@ -106,6 +106,11 @@ final class ImportResolver {
         if (layout.modelSource().isHome(type)) {
             return layout.basePackage() + "." + layout.modelSource().protocol().name();
         }
+        if (type.isApi("Values")) {
+            return layout.runtimePackage()
+                    + "."
+                    + Role.supportClassName(type.name(), layout.modelSource(), layout.roles());
+        }
         return layout.roles().stream()
                 .filter(role -> role.hasFields() && role.state().symbol().equals(type))
                 .map(role -> layout.basePackage() + "." + role.host())

@@ -167,6 +167,11 @@ public final class Projects {
                 .values()
                 .forEach(classCode -> identifiers.addAll(Tokens.unqualifiedNames(classCode)));
         identifiers.add(classCollector.typeNames().runtime("Outbox"));
+        var typeNames = classCollector.typeNames();
+        if (typeNames.table().usedSymbols().stream().anyMatch(type -> type.isApi("Values"))) {
+            // Its methods are usually called without the name of the class.
+            identifiers.add(typeNames.runtime("Values"));
+        }
         if (!classCollector.implementationsByService().isEmpty()) {
             // A custom class may need any of them.
             identifiers.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));

@@ -1,14 +1,10 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.google.common.collect.ImmutableMap;
-
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+import dev.ironwright.protocols.generator.source.SharedSources;
 import dev.ironwright.protocols.generator.source.SupportTypes;
 import dev.ironwright.protocols.generator.steps.TypeNames;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,28 +18,6 @@ import java.util.stream.Collectors;
 final class RuntimeFiles {
 
     private static final String TEMPLATE_FOLDER = "/dev/ironwright/protocols/generator/runtime/";
-    private static final String API_SOURCE_FOLDER =
-            "/META-INF/ironwright/sources/dev/ironwright/protocols/";
-    private static final String COLLECTIONS_SOURCE_FOLDER =
-            "/dev/ironwright/protocols/internal/collect/";
-
-    /// The classes that the checker runs too, each with the resource folder of its source.
-    private static final Map<String, String> FOLDER_BY_SHARED_CLASS =
-            ImmutableMap.<String, String>builder()
-                    .put("Exact", API_SOURCE_FOLDER + "model/")
-                    .put("KeyValueRequest", API_SOURCE_FOLDER)
-                    .put("SessionTable", API_SOURCE_FOLDER)
-                    .put("Network", API_SOURCE_FOLDER)
-                    .put("ValueOrder", COLLECTIONS_SOURCE_FOLDER)
-                    .put("SortingIterator", COLLECTIONS_SOURCE_FOLDER)
-                    .put("StableSet", COLLECTIONS_SOURCE_FOLDER)
-                    .put("StableMap", COLLECTIONS_SOURCE_FOLDER)
-                    .put("StableHashSet", COLLECTIONS_SOURCE_FOLDER)
-                    .put("StableHashMap", COLLECTIONS_SOURCE_FOLDER)
-                    .put("ValueEquality", COLLECTIONS_SOURCE_FOLDER)
-                    .put("ValueHash", COLLECTIONS_SOURCE_FOLDER)
-                    .buildOrThrow();
-
     private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     /// The source of each file by the name of its class.
@@ -72,19 +46,15 @@ final class RuntimeFiles {
     }
 
     private static String readSource(String className) {
-        var resourceFolder = FOLDER_BY_SHARED_CLASS.get(className);
-        if (resourceFolder == null) {
-            return SupportTypes.ENUMS.stream()
-                    .filter(type -> type.getSimpleName().equals(className))
-                    .findFirst()
-                    .map(RuntimeFiles::enumText)
-                    .orElseGet(() -> readResource(TEMPLATE_FOLDER + className + ".java"));
+        var sharedSource = SharedSources.BY_CLASS_NAME.get(className);
+        if (sharedSource != null) {
+            return sharedSource;
         }
-        return readResource(resourceFolder + className + ".java")
-                // Generated projects do not depend on JSpecify.
-                .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "")
-                // This comment starts a class's last members, which servers must not have.
-                .replaceFirst("(?s)\\s+// Checker only:.*", "\n}\n");
+        return SupportTypes.ENUMS.stream()
+                .filter(type -> type.getSimpleName().equals(className))
+                .findFirst()
+                .map(RuntimeFiles::enumText)
+                .orElseGet(() -> SharedSources.readResource(TEMPLATE_FOLDER + className + ".java"));
     }
 
     private static String enumText(Class<?> type) {
@@ -92,18 +62,6 @@ final class RuntimeFiles {
                 Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name());
         return "/// The constants of the modelling API's enum.\npublic enum %s {\n    %s\n}\n"
                 .formatted(type.getSimpleName(), constants.collect(Collectors.joining(",\n    ")));
-    }
-
-    private static String readResource(String path) {
-        try (var stream = RuntimeFiles.class.getResourceAsStream(path)) {
-            if (stream == null) {
-                throw new IllegalStateException(
-                        "a generator resource is missing; reinstall Ironwright to restore " + path);
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     Set<String> classNames() {

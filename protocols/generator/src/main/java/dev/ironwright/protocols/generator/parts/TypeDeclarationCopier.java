@@ -13,6 +13,7 @@ import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
 import dev.ironwright.protocols.generator.source.Nodes;
+import dev.ironwright.protocols.generator.steps.CopyMethods;
 import dev.ironwright.protocols.generator.steps.HostMembers;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.generator.steps.StoredFields;
@@ -91,7 +92,8 @@ record TypeDeclarationCopier(
                                         : replacementFor(role.state(), node));
         return "/// An immutable copy of this host's state.\n"
                 + Indent.stripContinuationLines(
-                        recordSource, role.state().text().indent(role.state().node()));
+                        CopyMethods.appendTo(recordSource, role.state().node(), typeNames),
+                        role.state().text().indent(role.state().node()));
     }
 
     private static boolean isOneOf(Node node, List<BodyDeclaration<?>> members) {
@@ -106,9 +108,10 @@ record TypeDeclarationCopier(
     }
 
     private String declarationSource(Declared type) {
+        var editedText = Edits.apply(type.text(), type.node(), node -> replacementFor(type, node));
         var declarationText =
                 Indent.stripContinuationLines(
-                        Edits.apply(type.text(), type.node(), node -> replacementFor(type, node)),
+                        CopyMethods.appendTo(editedText, type.node(), typeNames),
                         type.text().indent(type.node()));
         declarationText = RecordHeaderFormatter.joinRecordHeader(declarationText);
         var nestedSubtypes = packageLayout.nestedSubtypes(type.name());

@@ -37,6 +37,8 @@ public final class CheckerOnly {
                 !topLevelType.isType()
                         // Arrays and anonymous classes have no package.
                         || !name.contains(".")
+                        // Plain methods and assignments replace it.
+                        || topLevelType.isApi("Copyable")
                         || AVAILABLE_PACKAGES.stream().anyMatch(name::startsWith)
                         || symbol.withOwners()
                                 .anyMatch(owner -> SupportTypes.replacing(owner).isPresent());

@@ -2,8 +2,13 @@ package dev.ironwright.protocols.generator.source;
 
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
+import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
+import com.github.javaparser.ast.body.RecordDeclaration;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.google.common.collect.Iterables;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,7 +35,7 @@ public final class Edits {
         Optional<String> replace(Node node);
     }
 
-    private record Span(int beginOffset, int endOffset) {}
+    private record Span(int beginOffset, int endOffset, boolean includesSeparator) {}
 
     /// Returns the node's source text with the rule applied.
     public static String apply(Text sourceText, Node node, Rule replacementRule) {
@@ -41,7 +46,11 @@ public final class Edits {
 
     private void collectReplacements(Node node) {
         var replacement = replacementRule.replace(node);
-        if (replacement.isPresent()) {
+        var deletedElement =
+                replacement.filter(String::isEmpty).flatMap(_ -> listElementSpan(node));
+        if (deletedElement.isPresent()) {
+            replacements.put(deletedElement.get(), "");
+        } else if (replacement.isPresent()) {
             // A deleted declaration takes its comment with it.
             var comment =
                     node.getComment()
@@ -51,13 +60,47 @@ public final class Edits {
                                             && sourceText.begin(ownComment)
                                                     < sourceText.begin(node));
             var begin = comment.map(sourceText::begin).orElse(sourceText.begin(node));
-            replacements.put(new Span(begin, sourceText.end(node)), replacement.get());
+            replacements.put(new Span(begin, sourceText.end(node), false), replacement.get());
         } else {
             node.getComment().ifPresent(this::collectReplacements);
             node.getChildNodes().stream()
                     .filter(child -> child.getRange().isPresent())
                     .forEach(this::collectReplacements);
         }
+    }
+
+    /// Returns the text to delete with an argument or a supertype: it includes a comma, or the
+    /// keyword before an only supertype. Returns empty for other nodes.
+    private Optional<Span> listElementSpan(Node node) {
+        List<? extends Node> elements =
+                switch (node.getParentNode().orElse(node)) {
+                    case MethodCallExpr call -> call.getArguments();
+                    case RecordDeclaration record -> record.getImplementedTypes();
+                    case ClassOrInterfaceDeclaration type when type.isInterface() ->
+                            type.getExtendedTypes();
+                    default -> List.of();
+                };
+        int index = Iterables.indexOf(elements, element -> Nodes.same(element, node));
+        if (index < 0) {
+            return Optional.empty();
+        }
+        int begin = sourceText.begin(node);
+        if (index + 1 < elements.size()) {
+            return Optional.of(new Span(begin, sourceText.begin(elements.get(index + 1)), true));
+        }
+        var precedingText = sourceText.content().substring(0, begin);
+        int previousEnd =
+                index > 0
+                        ? sourceText.end(elements.get(index - 1))
+                        : precedingText
+                                .substring(
+                                        0,
+                                        Math.max(
+                                                precedingText.lastIndexOf("implements"),
+                                                precedingText.lastIndexOf("extends")))
+                                .stripTrailing()
+                                .length();
+        return Optional.of(new Span(previousEnd, sourceText.end(node), true));
     }
 
     private String applyReplacements(int beginOffset, int endOffset) {
@@ -70,7 +113,7 @@ public final class Edits {
                         .append(sourceText.content(), position, span.beginOffset())
                         .append(replacement.getValue());
                 position =
-                        replacement.getValue().isEmpty()
+                        replacement.getValue().isEmpty() && !span.includesSeparator()
                                 ? skipSeparator(span.endOffset(), endOffset)
                                 : span.endOffset();
             }

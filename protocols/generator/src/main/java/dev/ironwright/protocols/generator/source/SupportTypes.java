@@ -8,12 +8,13 @@ import dev.ironwright.protocols.Trigger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The support classes of a generated project, some of which replace types of the modelling API.
 public final class SupportTypes {
 
-    /// The support classes that the generator's own code may use.
-    public static final List<String> STANDARD =
+    /// The support classes whose sources are resources of the generator.
+    private static final List<String> TEMPLATES =
             List.of(
                     "HostId",
                     "Local",
@@ -35,18 +36,14 @@ public final class SupportTypes {
                     "Received",
                     "Conversation",
                     "ConversationSession",
-                    "Clock",
-                    "Exact",
-                    "KeyValueRequest",
-                    "SessionTable",
-                    "ValueOrder",
-                    "SortingIterator",
-                    "StableSet",
-                    "StableMap",
-                    "StableHashSet",
-                    "StableHashMap",
-                    "ValueEquality",
-                    "ValueHash");
+                    "Clock");
+
+    /// The support classes that any generated project may use.
+    public static final List<String> STANDARD =
+            Stream.concat(TEMPLATES.stream(), SharedSources.BY_CLASS_NAME.keySet().stream())
+                    // An enum is added only to the projects that use it.
+                    .filter(name -> !name.equals("Network"))
+                    .toList();
 
     /// The interfaces of actions, for models that use an action as a value or a supertype.
     public static final List<String> ACTIONS = List.of("HostAction", "Receive", "ReadInbox");

@@ -133,6 +133,15 @@ final class HelperMethodRegistry {
         if (!role.hasFields() || call.getScope().isEmpty() && !isInstanceCall(call)) {
             return Optional.empty();
         }
+        var withCall = WithCall.parse(call);
+        if (withCall.isPresent()) {
+            return Optional.of(
+                    "%s.%s(%s)"
+                            .formatted(
+                                    snapshotExpression(rewriter.scope()),
+                                    CopyMethods.useMethod(withCall.get(), typeNames),
+                                    rewriter.rewrite(withCall.get().value())));
+        }
         var arguments = rewriter.rewriteArguments(call.getArguments());
         var helperMethod =
                 method.flatMap(this::stateHelper)

@@ -113,6 +113,9 @@ public record HostCode(
                     .filter(method -> method.isStatic() && !method.owner().orElseThrow().isAction())
                     .forEach(method -> usedNames.add(method.generatedName()));
         }
+        Symbols.reachableFrom(model.setup()).stream()
+                .filter(member -> member.owner().filter(it -> it.isApi("Values")).isPresent())
+                .forEach(method -> usedNames.add(method.name()));
         HostMembers.of(role).stream()
                 .flatMap(member -> Symbols.declaredBy(member).stream())
                 .filter(member -> member.kind() == ElementKind.METHOD)

@@ -1,5 +1,8 @@
 package dev.ironwright.protocols.generator.steps;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.SupportTypes;
 import dev.ironwright.protocols.generator.source.Symbol;
@@ -28,6 +31,8 @@ public final class NameTable {
     private final Map<String, Symbol> ownerByMemberName = new HashMap<>();
     private final Set<String> importedMemberNames = new HashSet<>();
 
+    private final SetMultimap<Symbol, String> copiedComponentsByRecord = HashMultimap.create();
+
     NameTable(ModelSource model, List<Role> roles) {
         model.types().forEach(type -> reservedTypeNames.add(type.name()));
         roles.forEach(role -> reservedTypeNames.add(role.host()));
@@ -49,6 +54,21 @@ public final class NameTable {
     /// Returns the symbols that the code generated so far refers to.
     public Set<Symbol> usedSymbols() {
         return Collections.unmodifiableSet(usedSymbols);
+    }
+
+    /// Marks the method that copies a record with a new value of the component for inclusion.
+    void useCopyMethod(Symbol recordType, String componentName) {
+        copiedComponentsByRecord.put(recordType, componentName);
+    }
+
+    /// Returns the components whose copy methods the code generated so far calls.
+    Set<String> copiedComponents(Symbol recordType) {
+        return Set.copyOf(copiedComponentsByRecord.get(recordType));
+    }
+
+    /// Returns whether the code generated so far calls any copy method.
+    public boolean usesCopyMethods() {
+        return !copiedComponentsByRecord.isEmpty();
     }
 
     /// Lets the type's simple name refer to it. Returns false if the name has another meaning.

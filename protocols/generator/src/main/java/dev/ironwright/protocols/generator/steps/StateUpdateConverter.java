@@ -12,7 +12,9 @@ import dev.ironwright.protocols.generator.source.Indent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,11 +24,15 @@ final class StateUpdateConverter {
     private final ExpressionRewriter rewriter;
     private final FieldReadAnalyzer fieldReads;
     private final MethodScope scope;
+    private final Set<String> usedVariableNames = new HashSet<>();
 
     StateUpdateConverter(ExpressionRewriter rewriter, FieldReadAnalyzer fieldReads) {
         this.rewriter = rewriter;
         this.fieldReads = fieldReads;
         this.scope = rewriter.scope();
+        usedVariableNames.addAll(scope.localVariableNames());
+        usedVariableNames.addAll(scope.actionParameterNames());
+        usedVariableNames.addAll(scope.role().fields());
     }
 
     /// Generated statements and the fields that they may modify.
@@ -68,7 +74,7 @@ final class StateUpdateConverter {
                             && StateVariableInliner.inlinedValue(name).isPresent() ->
                     toFieldUpdates(StateVariableInliner.inlinedValue(name).get());
             case MethodCallExpr call ->
-                    toMutatorCalls(call).orElseGet(() -> replaceWholeState(stateExpression));
+                    toInPlaceUpdates(call).orElseGet(() -> replaceWholeState(stateExpression));
             default -> replaceWholeState(stateExpression);
         };
     }
@@ -116,30 +122,91 @@ final class StateUpdateConverter {
     }
 
     private FieldUpdates toAssignments(ObjectCreationExpr creation, Copies defensiveCopies) {
+        var valuesByField = new LinkedHashMap<String, Expression>();
+        for (int i = 0; i < creation.getArguments().size(); i++) {
+            valuesByField.put(scope.role().fields().get(i), creation.getArgument(i));
+        }
+        return assignAfter(FieldUpdates.NONE, valuesByField, defensiveCopies);
+    }
+
+    private Optional<FieldUpdates> toInPlaceUpdates(MethodCallExpr call) {
+        var withCall = parseStateCopy(call);
+        return withCall.isEmpty()
+                ? toMutatorCalls(call)
+                : Copies.of(scope.role().state())
+                        .map(defensiveCopies -> toAssignments(withCall.get(), defensiveCopies));
+    }
+
+    private Optional<WithCall> parseStateCopy(Expression expression) {
+        return WithCall.parse(expression)
+                .filter(withCall -> withCall.recordType().equals(scope.role().state().symbol()));
+    }
+
+    /// Converts a chain such as `self.with(Replica::log, next).with(Replica::commit, 2)`.
+    private FieldUpdates toAssignments(WithCall lastCall, Copies defensiveCopies) {
+        var valuesByField = new LinkedHashMap<String, Expression>();
+        var original = Optional.<Expression>empty();
+        var withCall = Optional.of(lastCall);
+        while (withCall.isPresent() && !valuesByField.containsKey(withCall.get().componentName())) {
+            valuesByField.putFirst(withCall.get().componentName(), withCall.get().value());
+            original = withCall.get().receiver();
+            withCall = original.flatMap(this::parseStateCopy);
+        }
+        return assignAfter(
+                original.map(this::toFieldUpdates).orElse(FieldUpdates.NONE),
+                valuesByField,
+                defensiveCopies);
+    }
+
+    /// Appends assignments to earlier updates. Every value is computed from the state before all
+    /// of them.
+    private FieldUpdates assignAfter(
+            FieldUpdates earlierUpdates,
+            Map<String, Expression> valuesByField,
+            Copies defensiveCopies) {
+        var temporaryDeclarations = new ArrayList<String>();
         var fieldAssignments = new ArrayList<AssignmentSequencer.Assignment>();
         var modifiedFields = new HashSet<String>();
-        for (int i = 0; i < creation.getArguments().size(); i++) {
-            var component = scope.role().state().components().get(i);
-            var componentName = component.getNameAsString();
-            var argument = creation.getArgument(i);
-            var valueText = rewriter.rewrite(argument);
-            if (!isUnchangedField(argument, valueText, componentName)) {
-                var typeText = rewriter.helperMethods().stateTypeText(component.getType());
-                var copiedValue = defensiveCopies.of(componentName, valueText);
-                var fieldAccess = scope.fieldAccessText(componentName);
-                fieldAssignments.add(
-                        new AssignmentSequencer.Assignment(
-                                componentName,
-                                fieldAccess,
-                                typeText,
-                                copiedValue,
-                                fieldReads.fieldsReadBy(argument)));
-                modifiedFields.add(componentName);
+        valuesByField.forEach((fieldName, value) -> {
+            var valueText = rewriter.rewrite(value);
+            var readFields = fieldReads.fieldsReadBy(value);
+            var readsOverwrittenField = earlierUpdates.modifiesAny(readFields);
+            if (!readsOverwrittenField && isUnchangedField(value, valueText, fieldName)) {
+                return;
             }
-        }
+            var component =
+                    scope.role().state().components().get(scope.role().fields().indexOf(fieldName));
+            var typeText = rewriter.helperMethods().stateTypeText(component.getType());
+            valueText = defensiveCopies.of(fieldName, valueText);
+            if (readsOverwrittenField) {
+                var temporaryName = reserveTemporaryName(fieldName);
+                temporaryDeclarations.add(
+                        "%s %s = %s;".formatted(typeText, temporaryName, valueText));
+                valueText = temporaryName;
+                readFields = Set.of();
+            }
+            fieldAssignments.add(
+                    new AssignmentSequencer.Assignment(
+                            fieldName,
+                            scope.fieldAccessText(fieldName),
+                            typeText,
+                            valueText,
+                            readFields));
+            modifiedFields.add(fieldName);
+        });
         rewriter.helperMethods().currentEffects().assignedFields.addAll(modifiedFields);
-        return new FieldUpdates(
-                AssignmentSequencer.toSequentialStatements(fieldAssignments), modifiedFields);
+        return new FieldUpdates(temporaryDeclarations, Set.of())
+                .followedBy(earlierUpdates)
+                .followedBy(
+                        new FieldUpdates(
+                                AssignmentSequencer.toSequentialStatements(fieldAssignments),
+                                modifiedFields));
+    }
+
+    private String reserveTemporaryName(String fieldName) {
+        var name = Names.pick(usedVariableNames, "new" + Names.capitalized(fieldName));
+        usedVariableNames.add(name);
+        return name;
     }
 
     private boolean isUnchangedField(Expression argument, String valueText, String fieldName) {
@@ -176,7 +243,7 @@ final class StateUpdateConverter {
             return Optional.of(FieldUpdates.NONE);
         }
         return receiver instanceof MethodCallExpr receiverCall
-                ? toMutatorCalls(receiverCall)
+                ? toInPlaceUpdates(receiverCall)
                 : Optional.empty();
     }
 

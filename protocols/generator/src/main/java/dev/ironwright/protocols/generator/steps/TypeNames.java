@@ -143,12 +143,17 @@ public final class TypeNames implements Edits.Rule {
 
     @Override
     public Optional<String> replace(Node node) {
+        return node instanceof BodyDeclaration<?> member && isOmitted(member)
+                ? Optional.of("")
+                : CopyMethods.replace(node, this).or(() -> rewriteNode(node));
+    }
+
+    private Optional<String> rewriteNode(Node node) {
         return switch (node) {
             case AnnotationExpr annotation ->
                     KEPT_ANNOTATIONS.contains(annotation.getName().getIdentifier())
                             ? Optional.empty()
                             : Optional.of("");
-            case BodyDeclaration<?> member when isOmitted(member) -> Optional.of("");
             case Modifier modifier when destination.mustBeAccessible(modifier) -> Optional.of("");
             case ThisExpr self when isProtocol(self) -> Optional.of(model.protocol().name());
             case MethodReferenceExpr reference -> rewriteMethodReference(reference);
@@ -280,7 +285,10 @@ public final class TypeNames implements Edits.Rule {
     }
 
     private static void requireAvailable(Symbol symbol, Node reference) {
-        var apiType = CheckerOnly.cause(symbol).filter(Symbol::isApi);
+        var apiType =
+                CheckerOnly.cause(symbol)
+                        .filter(Symbol::isApi)
+                        .or(() -> symbol.withOwners().filter(it -> it.isApi("Copyable")).findAny());
         if (apiType.isPresent()) {
             throw new Ungeneratable(
                     ("%s: generated code cannot use %s, because the type %s exists only in the"
@@ -331,7 +339,7 @@ public final class TypeNames implements Edits.Rule {
         }
         var qualifier = isShared ? model.protocol().symbol() : owner;
         var isImportable =
-                !owner.isApi()
+                (!owner.isApi() || owner.isApi("Values"))
                         && !owner.isLocalType()
                         && roleOfRecord(owner).isEmpty()
                         && !destination.hides(member, location);
