@@ -30,9 +30,16 @@ public interface HostCode {
         return Map.of();
     }
 
-    /// Identifies the code. Only code with the same digest may replay a journal or be a peer.
+    /// Identifies the code. Only code with the same digest may be a peer. A journal may also be
+    /// replayed by [compatible code][#compatibleCodeDigests].
     default String codeDigest() {
         return CodeDigest.of(getClass());
+    }
+
+    /// Maps the digests of earlier code to the digest of the code that behaves identically. An
+    /// entry applies only if its value is [#codeDigest], which does not cover this method.
+    default Map<String, String> compatibleCodeDigests() {
+        return Map.of();
     }
 
     /// Returns whether the protocol remains correct when packets are lost.

@@ -73,6 +73,8 @@ record ServerMainFile(
         Optional.ofNullable(
                         layout.modelSource().model().type().getAnnotation(KeyValueService.class))
                 .ifPresent(service -> memberTexts.add(keyValueSettingMethod(service)));
+        CompatibleCodeText.methodCode(layout.modelSource().model().type())
+                .ifPresent(memberTexts::add);
         memberTexts.addAll(
                 new ClientPolicyText(instance.setup(), settableBounds()).overrideMethods());
         memberTexts.add(hostFactoryMethods());

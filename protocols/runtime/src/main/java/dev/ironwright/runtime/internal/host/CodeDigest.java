@@ -63,6 +63,10 @@ public final class CodeDigest {
                     "io/netty/",
                     "dev/ironwright/runtime/");
 
+    /// These declare parameters, which are compared separately, or contain the digest itself.
+    private static final Set<String> EXCLUDED_ROOT_METHODS =
+            Set.of("<clinit>", "tuningParameters", "compatibleCodeDigests");
+
     private static final ClassValue<String> DIGESTS_BY_CLASS =
             new ClassValue<>() {
                 @Override
@@ -144,10 +148,9 @@ public final class CodeDigest {
                     });
         }
         for (var method : classModel.methods()) {
-            var qualifiedMethodName = className + "." + method.methodName().stringValue();
-            // Parameter declarations are compared separately.
-            if (!qualifiedMethodName.equals(rootClassName + ".<clinit>")
-                    && !qualifiedMethodName.equals(rootClassName + ".tuningParameters")) {
+            var methodName = method.methodName().stringValue();
+            var qualifiedMethodName = className + "." + methodName;
+            if (!className.equals(rootClassName) || !EXCLUDED_ROOT_METHODS.contains(methodName)) {
                 method.code()
                         .ifPresent(code ->
                                 memberDescriptions.add(

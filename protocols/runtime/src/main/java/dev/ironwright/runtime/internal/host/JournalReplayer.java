@@ -164,8 +164,8 @@ final class JournalReplayer implements Journal.Replay {
             throws IOException {
         if (storedDigest != replayedDigest && !upgrade.isForced()) {
             throw new IOException(
-                    "replaying the journal produced different %s than the original run. The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
-                            .formatted(digestName, setup.self()));
+                    "replaying the journal produced different %s than the original run. %s"
+                            .formatted(digestName, upgrade.replayMismatchAdvice()));
         }
     }
 

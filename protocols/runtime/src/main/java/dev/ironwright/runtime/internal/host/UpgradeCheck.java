@@ -5,7 +5,6 @@ import dev.ironwright.runtime.HostSetup;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,26 +65,51 @@ public record UpgradeCheck(
         }
     }
 
-    /// Returns whether the data directory was written by a different version of the protocol
-    /// code than this process runs. Returns false if the directory stores no hash of that
-    /// code, as in early releases.
+    /// Returns whether the code that wrote the data directory may behave differently from this
+    /// code. Returns false if the directory stores no code digest, as in early releases.
     private boolean hasCodeChanged() {
-        return storedProperties.containsKey(CODE_DIGEST_KEY)
-                && !Objects.equals(
-                        storedProperties.get(CODE_DIGEST_KEY),
-                        currentProperties.get(CODE_DIGEST_KEY));
+        var storedDigest = storedProperties.get(CODE_DIGEST_KEY);
+        return storedDigest != null && !behavesLike(storedDigest);
     }
 
-    /// Rejects replaying a journal through code that did not write it.
+    /// Returns whether this code has the given digest or is declared compatible with it.
+    private boolean behavesLike(String codeDigest) {
+        var currentDigest = currentProperties.get(CODE_DIGEST_KEY);
+        return codeDigest.equals(currentDigest)
+                || currentDigest != null
+                        && currentDigest.equals(
+                                setup.code().compatibleCodeDigests().get(codeDigest));
+    }
+
+    /// Rejects replaying a journal through code that may behave differently from its writer.
     void checkReplayAllowed() throws IOException {
-        if (hasCodeChanged() && !isForced) {
-            throw new IOException(
-                    "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade."
-                            .formatted(
-                                    currentProperties.get(CODE_DIGEST_KEY),
-                                    storedProperties.get(CODE_DIGEST_KEY),
-                                    setup.self()));
+        if (!hasCodeChanged() || isForced) {
+            return;
         }
+        var storedDigest = storedProperties.getOrDefault(CODE_DIGEST_KEY, "");
+        var declaredDigest = setup.code().compatibleCodeDigests().get(storedDigest);
+        throw new IOException(
+                "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade. %s"
+                        .formatted(
+                                currentProperties.get(CODE_DIGEST_KEY),
+                                storedDigest,
+                                setup.self(),
+                                declaredDigest == null
+                                        ? "If both versions behave identically, declare that with"
+                                                + " @CompatibleCode instead."
+                                        : "The model's @CompatibleCode applies only to digest %s."
+                                                .formatted(declaredDigest)));
+    }
+
+    /// Returns the likely cause of a replay that differs from the recorded run, and the remedy.
+    String replayMismatchAdvice() {
+        var storedDigest = storedProperties.get(CODE_DIGEST_KEY);
+        if (storedDigest == null || storedDigest.equals(currentProperties.get(CODE_DIGEST_KEY))) {
+            return "The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
+                    .formatted(setup.self());
+        }
+        return "This code does not behave like the code with digest %s, which wrote the journal. Remove that digest from @CompatibleCode. Start %s with the previous code, stop it with SIGTERM, then upgrade."
+                .formatted(storedDigest, setup.self());
     }
 
     /// Returns the flag that makes generated hash collections iterate in hash order, if the journal
@@ -126,15 +150,14 @@ public record UpgradeCheck(
             return newProperties;
         }
         if (!hasCodeChanged()) {
+            // Compatible code keeps the baseline, so a lagging replica can still catch up.
             storedProperties.forEach(newProperties::putIfAbsent);
             return newProperties;
         }
         var stateDigest = host.stateMachine().map(CodeDigest::hash).orElse("");
         var baselineDigest = storedProperties.getOrDefault(BASELINE_DIGEST_KEY, "");
         if (stateDigest.equals(baselineDigest)
-                && Objects.equals(
-                        storedProperties.get(PREVIOUS_CODE_DIGEST_KEY),
-                        currentProperties.get(CODE_DIGEST_KEY))) {
+                && behavesLike(storedProperties.getOrDefault(PREVIOUS_CODE_DIGEST_KEY, ""))) {
             // The upgrade is rolled back before it has changed the state.
             newProperties.put(
                     BASELINE_DIGEST_KEY, storedProperties.getOrDefault(PREVIOUS_BASELINE_KEY, ""));
