@@ -7,6 +7,7 @@ import com.google.common.reflect.TypeToken;
 import dev.ironwright.explorer.equivalence.MethodBody.Site;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.CopyMethods;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 
 import java.lang.classfile.ClassModel;
@@ -44,6 +45,7 @@ final class BytecodeIndex {
     private final ListMultimap<String, Site> fieldReadSites = ArrayListMultimap.create();
     private final Map<ClassDesc, ClassModel> uncalledPictures = new HashMap<>();
     private final List<Site> instructions = new ArrayList<>();
+    private boolean copiesByReflection;
 
     /// @param rootClassNames the internal names of the model's entry points
     BytecodeIndex(Class<?> protocolClass, Set<String> rootClassNames) {
@@ -84,6 +86,8 @@ final class BytecodeIndex {
             var call = Call.at(site);
             if (call != null) {
                 callSitesBySignature.put(call.signature(), call);
+                copiesByReflection |=
+                        CopyMethods.isReflective(call.owner(), call.name(), call.descriptor());
                 var calledPicture = uncalledPictures.remove(call.owner());
                 if (calledPicture != null) {
                     indexClass(calledPicture);
@@ -108,6 +112,12 @@ final class BytecodeIndex {
                 .map(type -> type.thisClass().asInternalName().replace('/', '.'))
                 .sorted()
                 .toList();
+    }
+
+    /// Returns true if a call of `Copyable.with` was not rewritten. It passes a record's fields
+    /// to the constructor without any instruction that this index could list.
+    boolean copiesByReflection() {
+        return copiesByReflection;
     }
 
     boolean contains(Class<?> type) {

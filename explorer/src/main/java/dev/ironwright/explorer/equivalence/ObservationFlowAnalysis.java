@@ -48,7 +48,7 @@ final class ObservationFlowAnalysis {
 
     /// Returns true if the model may observe a difference between two values of a field.
     static boolean isObserved(BytecodeIndex code, Field field, Difference difference) {
-        if (!code.contains(field.getDeclaringClass())) {
+        if (!code.contains(field.getDeclaringClass()) || code.copiesByReflection()) {
             return true;
         }
         var flow = new ObservationFlowAnalysis(code, field);

@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.ironwright.protocols.internal.bytecode.CopyMethods;
 import dev.ironwright.protocols.internal.bytecode.ModelConstants;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
@@ -127,18 +128,29 @@ final class ReadInstrumentation {
     private static boolean isUntrackable(CodeElement element) {
         return switch (element) {
             case InvokeInstruction call ->
-                    isUntrackable(call.owner().asSymbol(), call.name().stringValue());
+                    isUntrackable(
+                            call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
             case InvokeDynamicInstruction call ->
                     call.bootstrapArgs().stream()
                             .anyMatch(it ->
                                     it instanceof DirectMethodHandleDesc method
-                                            && isUntrackable(method.owner(), method.methodName()));
+                                            && isUntrackable(method));
             default -> false;
         };
     }
 
-    private static boolean isUntrackable(ClassDesc owner, String methodName) {
-        return UNTRACKABLE_METHODS.matcher(owner.descriptorString() + methodName).lookingAt();
+    private static boolean isUntrackable(DirectMethodHandleDesc method) {
+        var descriptor = method.lookupDescriptor();
+        var type =
+                descriptor.startsWith("(")
+                        ? MethodTypeDesc.ofDescriptor(descriptor)
+                        : method.invocationType();
+        return isUntrackable(method.owner(), method.methodName(), type);
+    }
+
+    private static boolean isUntrackable(ClassDesc owner, String methodName, MethodTypeDesc type) {
+        return CopyMethods.isReflective(owner, methodName, type)
+                || UNTRACKABLE_METHODS.matcher(owner.descriptorString() + methodName).lookingAt();
     }
 
     /// Inserts a call to the read recorder at the start of a record's `equals`, `hashCode` or

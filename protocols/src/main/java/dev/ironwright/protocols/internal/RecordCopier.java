@@ -18,14 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Implements `Copyable.with` by reflection, for code that the loader has not rewritten.
 public final class RecordCopier {
 
+    private static final ClassValue<Map<String, RecordCopier>> COPIERS_BY_COMPONENT_NAME =
+            newCache();
+
     /// The copiers by the class of the method reference, and then by the record class.
-    private static final ClassValue<Map<Class<?>, RecordCopier>> COPIERS =
-            new ClassValue<>() {
-                @Override
-                protected Map<Class<?>, RecordCopier> computeValue(Class<?> accessorClass) {
-                    return new ConcurrentHashMap<>();
-                }
-            };
+    private static final ClassValue<Map<Class<?>, RecordCopier>> COPIERS_BY_ACCESSOR = newCache();
 
     private static final List<Class<?>> WIDENING_ORDER =
             List.of(Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class);
@@ -62,17 +59,44 @@ public final class RecordCopier {
                         .asType(MethodType.genericMethodType(2));
     }
 
+    private static <K> ClassValue<Map<K, RecordCopier>> newCache() {
+        return new ClassValue<>() {
+            @Override
+            protected Map<K, RecordCopier> computeValue(Class<?> type) {
+                return new ConcurrentHashMap<>();
+            }
+        };
+    }
+
     /// Returns a copy of the record in which the accessor's component has the given value.
     public static Object copy(Object record, Serializable accessor, @Nullable Object value) {
-        var copiers = COPIERS.get(accessor.getClass());
+        var copiers = COPIERS_BY_ACCESSOR.get(accessor.getClass());
         var copier = copiers.get(record.getClass());
         if (copier == null) {
-            copier = create(record.getClass(), accessor);
+            copier = create(record.getClass(), referencedMethodName(accessor, record.getClass()));
             copiers.put(record.getClass(), copier);
         }
-        var convertedValue = copier.convert(value);
+        return copier.copyWith(record, value);
+    }
+
+    /// Like [#copy], for a rewritten call that cannot use a generated copy method.
+    ///
+    /// @param placeholder occupies the accessor's slot on the operand stack
+    public static Object copyByName(
+            Object record,
+            @Nullable Object placeholder,
+            @Nullable Object value,
+            String componentName) {
+        return COPIERS_BY_COMPONENT_NAME
+                .get(record.getClass())
+                .computeIfAbsent(componentName, _ -> create(record.getClass(), componentName))
+                .copyWith(record, value);
+    }
+
+    private Object copyWith(Object record, @Nullable Object value) {
+        var convertedValue = convert(value);
         try {
-            return (Object) copier.copyHandle.invokeExact(record, convertedValue);
+            return (Object) copyHandle.invokeExact(record, convertedValue);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -80,15 +104,14 @@ public final class RecordCopier {
         }
     }
 
-    private static RecordCopier create(Class<?> recordClass, Serializable accessor) {
+    private static RecordCopier create(Class<?> recordClass, @Nullable String componentName) {
         if (!recordClass.isRecord()) {
             throw new IllegalArgumentException(
                     recordClass.getName() + " is not a record, so it cannot implement Copyable");
         }
         try {
-            var accessorName = referencedMethodName(accessor, recordClass);
             for (var component : recordClass.getRecordComponents()) {
-                if (component.getName().equals(accessorName)) {
+                if (component.getName().equals(componentName)) {
                     return new RecordCopier(component);
                 }
             }
@@ -102,13 +125,17 @@ public final class RecordCopier {
 
     /// Returns null unless the accessor is an unbound reference to a method of the record.
     private static @Nullable String referencedMethodName(
-            Serializable accessor, Class<?> recordClass) throws ReflectiveOperationException {
-        if (!accessor.getClass().isHidden()) {
+            Serializable accessor, Class<?> recordClass) {
+        SerializedLambda lambda;
+        try {
+            var writeReplace = accessor.getClass().getDeclaredMethod("writeReplace");
+            writeReplace.setAccessible(true);
+            lambda = (SerializedLambda) writeReplace.invoke(accessor);
+        } catch (NoSuchMethodException _) {
             return null;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot inspect the first argument of with", e);
         }
-        var writeReplace = accessor.getClass().getDeclaredMethod("writeReplace");
-        writeReplace.setAccessible(true);
-        var lambda = (SerializedLambda) writeReplace.invoke(accessor);
         boolean isRecordMethod =
                 lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeInterface
                         || lambda.getImplClass().replace('/', '.').equals(recordClass.getName());

@@ -27,6 +27,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
@@ -145,7 +146,7 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                         proposeMembers(
                                 new TreePath(markerPath, memberSelect.getExpression()), scope);
                 case MemberReferenceTree reference ->
-                        proposeMembers(
+                        proposeMethodReferences(
                                 new TreePath(markerPath, reference.getQualifierExpression()),
                                 scope);
                 default -> {
@@ -192,6 +193,24 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                                                         || member instanceof TypeElement
                                                 : !(member instanceof TypeElement)),
                         declaredType);
+            }
+        }
+
+        /// Proposes the methods after `::`, which are inserted without parentheses.
+        private void proposeMethodReferences(TreePath qualifierPath, Scope scope) {
+            var type = resolvedSources.trees().getTypeMirror(qualifierPath);
+            if (upperBoundOf(type) instanceof DeclaredType declaredType) {
+                var accessors =
+                        ((TypeElement) declaredType.asElement())
+                                .getRecordComponents().stream()
+                                        .map(RecordComponentElement::getAccessor);
+                addProposals(accessors, declaredType);
+                addProposals(
+                        accessibleMembers(declaredType, scope)
+                                .filter(ExecutableElement.class::isInstance),
+                        declaredType);
+                proposals.replaceAll((_, method) ->
+                        new Completion(method.name(), method.detail(), Call.NONE, method.doc()));
             }
         }
 

@@ -3,7 +3,9 @@ package dev.ironwright.protocols.loader;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.IdentityUses;
+import dev.ironwright.protocols.loader.internal.instrument.CopyCallRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.ExactCallRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.StableCollectionRewriter;
 import dev.ironwright.protocols.loader.internal.instrument.ValueSemantics;
@@ -115,8 +117,18 @@ public final class ExactArithmetic {
                 // Registering constants that nothing compares would needlessly change the code
                 // digests of checkpoints.
                 boolean usesIdentity = usesIdentity(paths, classLoader);
+                var copyCallRewriter =
+                        new CopyCallRewriter(
+                                name -> ClassFiles.read(classLoader, name),
+                                name -> Files.exists(Path.of(folder, name + ".class")));
                 for (var path : paths) {
-                    rewriteFile(path, bytes -> rewriteClass(bytes, classLoader, usesIdentity));
+                    rewriteFile(
+                            path,
+                            bytes ->
+                                    rewriteClass(
+                                            copyCallRewriter.rewrite(bytes),
+                                            classLoader,
+                                            usesIdentity));
                 }
             }
         }

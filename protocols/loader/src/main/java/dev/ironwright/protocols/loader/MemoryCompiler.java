@@ -1,6 +1,9 @@
 package dev.ironwright.protocols.loader;
 
+import com.sun.source.util.JavacTask;
+
 import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.protocols.loader.internal.source.CopyArgumentCheck;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -91,14 +94,16 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var compilerOutput = new StringWriter();
         try (var fileManager = newFileManager(diagnostics, compiledClasses)) {
-            boolean succeeded =
-                    newCompilationTask(
+            var task =
+                    (JavacTask)
+                            newCompilationTask(
                                     sources,
                                     sourcesToCompile,
                                     fileManager,
                                     diagnostics,
-                                    compilerOutput)
-                            .call();
+                                    compilerOutput);
+            task.addTaskListener(new CopyArgumentCheck(task));
+            boolean succeeded = task.call();
             return new Result(
                     succeeded,
                     succeeded ? fileManager.writtenClassFiles() : Map.of(),

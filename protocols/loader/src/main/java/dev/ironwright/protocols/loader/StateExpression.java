@@ -4,6 +4,8 @@ import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ParserConfiguration.LanguageLevel;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.loader.internal.instrument.CopyCallRewriter;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.Libraries;
 
@@ -73,11 +75,14 @@ public final class StateExpression {
     @SuppressWarnings("unchecked")
     private static Function<List<?>, ?> defineAndInstantiate(
             Class<?> protocolClass, byte[] classFile) {
+        var loader = protocolClass.getClassLoader();
+        var copyCallRewriter =
+                new CopyCallRewriter(name -> ClassFiles.read(loader, name), _ -> false);
         try {
             var constructor =
                     MethodHandles.privateLookupIn(protocolClass, lookupInModuleOf(protocolClass))
                             .defineHiddenClass(
-                                    ExactArithmetic.in(classFile, protocolClass.getClassLoader()),
+                                    ExactArithmetic.in(copyCallRewriter.rewrite(classFile), loader),
                                     true,
                                     MethodHandles.Lookup.ClassOption.NESTMATE)
                             .lookupClass()

@@ -114,6 +114,21 @@ class EditorServicesTest {
     }
 
     @Test
+    void completionProposesWithAndTheComponentsOfItsRecord() {
+        var point = "record Point(int x, int y) implements Copyable<Point> {} new Point(1, 2)";
+        var with = proposals(point + ".wi|").getFirst();
+        assertEquals("with", with.name());
+        assertTrue(with.doc().startsWith("Returns a copy of this record"), with::doc);
+        for (var rest : List.of("", ", 3);")) {
+            assertEquals(
+                    List.of(
+                            new Completion("x", "() int", Completion.Call.NONE),
+                            new Completion("y", "() int", Completion.Call.NONE)),
+                    proposals(point + ".with(Point::|" + rest).stream().limit(2).toList());
+        }
+    }
+
+    @Test
     void completionProposesNestedTypesOfOtherModelFiles() {
         var file = new SourceFile("Rules.java", "package toys; class Rules { Hos h; }");
         assertEquals(

@@ -39,9 +39,23 @@ record MutationEdit(
     /// Leaves out a statement, with the lines that hold nothing else.
     static MutationEdit remove(
             Kind kind, String description, TargetMethod targetMethod, Node statement) {
+        var offsets = targetMethod.sourceOffsets();
+        return remove(
+                kind,
+                description,
+                targetMethod,
+                offsets.beginOffset(statement),
+                offsets.endOffset(statement));
+    }
+
+    /// Removes a range of the text, with the lines that hold nothing else.
+    static MutationEdit remove(
+            Kind kind,
+            String description,
+            TargetMethod targetMethod,
+            int beginOffset,
+            int endOffset) {
         var fileText = targetMethod.sourceOffsets().file().text();
-        int beginOffset = targetMethod.sourceOffsets().beginOffset(statement);
-        int endOffset = targetMethod.sourceOffsets().endOffset(statement);
         int lineStart = fileText.lastIndexOf('\n', beginOffset - 1) + 1;
         int newlineIndex = fileText.indexOf('\n', endOffset);
         int lineEnd = newlineIndex < 0 ? fileText.length() : newlineIndex + 1;

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.mutator;
 
+import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
@@ -28,8 +29,45 @@ final class UpdateMutations {
     }
 
     private Stream<MutationEdit> fieldUpdateEdits(TargetMethod targetMethod) {
-        return targetMethod.findAll(ObjectCreationExpr.class).stream()
-                .flatMap(creation -> fieldUpdateEdits(creation, targetMethod));
+        return Stream.concat(
+                targetMethod.findAll(ObjectCreationExpr.class).stream()
+                        .flatMap(creation -> fieldUpdateEdits(creation, targetMethod)),
+                targetMethod.findAll(MethodCallExpr.class).stream()
+                        .flatMap(call -> omitCopy(call, targetMethod).stream()));
+    }
+
+    /// Removes a call of `Copyable.with`. Only the call's own text is replaced, so that the mutant
+    /// shows one line of a chain.
+    private static Optional<MutationEdit> omitCopy(MethodCallExpr call, TargetMethod targetMethod) {
+        if (!isCopy(call)) {
+            return Optional.empty();
+        }
+        var offsets = targetMethod.sourceOffsets();
+        var description =
+                "does not update `%s`"
+                        .formatted(call.getArgument(0).asMethodReferenceExpr().getIdentifier());
+        if (call.getScope().isEmpty()) {
+            return Optional.of(
+                    MutationEdit.replace(Kind.UPDATE, description, targetMethod, call, "this"));
+        }
+        Node afterDot =
+                call.getTypeArguments()
+                        .<Node>flatMap(types -> types.getFirst())
+                        .orElse(call.getName());
+        int dotOffset = offsets.file().text().lastIndexOf('.', offsets.beginOffset(afterDot));
+        return Optional.of(
+                MutationEdit.remove(
+                        Kind.UPDATE,
+                        description,
+                        targetMethod,
+                        dotOffset,
+                        offsets.endOffset(call)));
+    }
+
+    private static boolean isCopy(MethodCallExpr call) {
+        return call.getNameAsString().equals("with")
+                && call.getArguments().size() == 2
+                && call.getArgument(0).isMethodReferenceExpr();
     }
 
     private Stream<MutationEdit> fieldUpdateEdits(
@@ -83,6 +121,7 @@ final class UpdateMutations {
     private Stream<MutationEdit> omittedCallEdits(TargetMethod targetMethod) {
         return targetMethod.findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getScope().isPresent())
+                .filter(call -> !isCopy(call))
                 .filter(this::returnsItsOwnRecord)
                 .filter(call -> !duplicatesFieldMutant(call))
                 .map(call -> {

@@ -55,6 +55,47 @@ class MutatorTest {
                 Mutator.mutants(qualified).stream().map(Mutant::what).toList());
     }
 
+    @Test
+    void eachCallOfWithIsOmittedAndItsValueIsMutated() {
+        var text =
+                """
+                import dev.ironwright.protocols.*;
+                public class Lamp implements Protocol<Lamp.Bounds> {
+                    record Bounds() {}
+                    record Host(int level, boolean on, int uses) implements Copyable<Host> {
+                        Host used() { return with(Host::uses, 1); }
+                    }
+                    record Press() implements HostAction<Host> {
+                        public Outcome<Host> step(Host self, Local at) {
+                            return to(self.with(Host::level, 1) // Dim.
+                                    .with(Host::on, self.level > 0)
+                                    .used());
+                        }
+                    }
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Host.class, 1, at -> Outcome.to(new Host(0, false, 0)));
+                    }
+                }
+                """;
+        var lampMutants =
+                Mutator.mutants(Loader.compile(List.of(new SourceFile("Lamp.java", text))));
+        var updateMutants =
+                lampMutants.stream().filter(mutant -> mutant.kind() == Kind.UPDATE).toList();
+
+        assertEquals(
+                List.of(
+                        text.replace("with(Host::uses, 1)", "this"),
+                        text.replace(".with(Host::level, 1)", ""),
+                        text.replaceFirst(" *\\.with\\(Host::on.*\n", "")),
+                updateMutants.stream().map(mutant -> text(mutant.sources(), "Lamp.java")).toList());
+        assertEquals("does not update `on`", updateMutants.getLast().what());
+        assertTrue(
+                lampMutants.stream()
+                        .anyMatch(mutant ->
+                                text(mutant.sources(), "Lamp.java")
+                                        .contains("Host::on, self.level >= 0")));
+    }
+
     private static boolean hasMutant(String kind, String where, String what, String newLine) {
         return mutants.stream()
                 .filter(mutant -> mutant.kind().label().equals(kind))

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.loader.internal.instrument;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.internal.ModelAssertions;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.loader.ExactArithmetic;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 
@@ -16,7 +17,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -31,8 +34,10 @@ public final class ModelClassLoader extends URLClassLoader {
     private static final String REWRITTEN_SUFFIX = ".rewritten";
 
     private final Map<String, byte[]> classFiles;
+    private final Map<String, byte[]> analyzedClassFiles = new ConcurrentHashMap<>();
     private final Predicate<String> isModelClass;
     private final List<Path> classPath;
+    private final CopyCallRewriter copyCallRewriter;
 
     /// @param classFiles by binary name
     /// @param isModelClass true of the names of classes that overflow is an error in
@@ -51,6 +56,24 @@ public final class ModelClassLoader extends URLClassLoader {
         this.classFiles = Map.copyOf(classFiles);
         ModelAssertions.enable(this);
         this.isModelClass = isModelClass;
+        copyCallRewriter =
+                new CopyCallRewriter(
+                        this::readCompiledClass,
+                        name -> this.classFiles.containsKey(name.replace('/', '.')));
+    }
+
+    private Optional<byte[]> readCompiledClass(String internalName) {
+        return Optional.ofNullable(classFiles.get(internalName.replace('/', '.')))
+                .or(() -> ClassFiles.read(this, internalName));
+    }
+
+    /// Returns a class file as the analyses read it, or null if it belongs to a library.
+    private byte @Nullable [] analyzedClassFile(String className) {
+        var classFile = classFiles.get(className);
+        return classFile == null
+                ? null
+                : analyzedClassFiles.computeIfAbsent(
+                        className, _ -> copyCallRewriter.rewrite(classFile));
     }
 
     private static URL toUrl(Path classPathEntry) {
@@ -100,21 +123,21 @@ public final class ModelClassLoader extends URLClassLoader {
         }
     }
 
-    /// The class files can be read too, as they were compiled, so that somebody can tell whether a
-    /// model has changed.
+    /// Also serves the model's class files, for analyses and code digests. They differ from the
+    /// compiler's output only by [CopyCallRewriter].
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
         if (name.endsWith(REWRITTEN_SUFFIX)) {
             var className =
                     name.substring(0, name.length() - REWRITTEN_SUFFIX.length()).replace('/', '.');
-            var classFile = classFiles.get(className);
+            var classFile = analyzedClassFile(className);
             return classFile == null || !isModelClass.test(className)
                     ? null
                     : new ByteArrayInputStream(ExactArithmetic.in(classFile, this));
         }
         var classBytes =
                 name.endsWith(CLASS_SUFFIX)
-                        ? classFiles.get(
+                        ? analyzedClassFile(
                                 name.substring(0, name.length() - CLASS_SUFFIX.length())
                                         .replace('/', '.'))
                         : null;
@@ -125,7 +148,7 @@ public final class ModelClassLoader extends URLClassLoader {
 
     private @Nullable Class<?> loadOwnClass(String name) {
         var loadedClass = findLoadedClass(name);
-        var classBytes = classFiles.get(name);
+        var classBytes = analyzedClassFile(name);
         if (loadedClass != null || classBytes == null) {
             return loadedClass;
         }

@@ -58,7 +58,8 @@ record DiscardedResults(ReachableCode reachableCode) {
                     && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc interfaceMethodType
                     && interfaceMethodType.returnType().equals(ConstantDescs.CD_void);
         }
-        return nextInstruction.instruction().opcode() == Opcode.POP;
+        return nextInstruction.instruction().opcode() == Opcode.POP
+                && !CopyableCheck.isCopy(instruction.instruction());
     }
 
     /// Returns a diagnostic for a call whose result is discarded, or empty if discarding it is

@@ -38,6 +38,7 @@ public record ModelErrorScan(List<Mistake> errors, List<Diagnostic> warnings) {
         var reachableCode = new ReachableCode(classes);
         var bytecodeScan = new BytecodeScan(classes, reachableCode, sources, staticFieldCheck);
         errors.addAll(bytecodeScan.errors());
+        errors.addAll(CopyableCheck.findErrors(classes, reachableCode));
         warnings.addAll(bytecodeScan.warnings());
         warnings.addAll(ReferenceComparisons.warnings(classes, reachableCode, sources));
         for (var ineffectiveCode :
