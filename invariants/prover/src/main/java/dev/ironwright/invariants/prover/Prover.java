@@ -1,14 +1,19 @@
 package dev.ironwright.invariants.prover;
 
+import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.CheckReturnValue;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.protocols.loader.Loaded;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /// Proves invariants, step invariants, witnessed claims and refinements for all values of a
@@ -18,6 +23,12 @@ import java.util.function.Consumer;
 /// var report = Prover.prove(Loader.load("lock"), ProofRequest.DEFAULT, new Control(), _ -> {});
 /// ```
 public final class Prover {
+    /// Symbolic evaluation nests one call for each statement, quantifier and stream operation.
+    private static final long STACK_BYTES = 256L << 20;
+
+    private static final int POLL_MILLIS = 100;
+    private static final int GRACE_POLL_COUNT = 20;
+
     private Prover() {}
 
     /// Attempts a proof, and blocks until it ends. Z3 is loaded on the first call.
@@ -35,15 +46,33 @@ public final class Prover {
             ProofRequest request,
             Control control,
             Consumer<String> progressListener) {
-        var outcome =
-                new ProofOutcome.Unsupported("this model", loadedModel.name(), 0, Optional.empty());
-        return new ProofReport(
-                outcome,
-                List.of(),
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                new ProofReport.Statistics(0, 0, 0, List.of(), Duration.ZERO));
+        var budget =
+                new TimeBudget(
+                        InductionLimits.DEFAULT.withTotalTimeLimit(request.timeLimit()), control);
+        var run = new ProofRun(loadedModel, request, budget, progressListener);
+        var task = new FutureTask<>(run::run);
+        Thread.ofPlatform().daemon().name("prover").stackSize(STACK_BYTES).start(task);
+        return run.report(await(task, budget).orElseGet(run::stoppedOutcome));
+    }
+
+    /// Waits for the outcome. Returns empty if the task keeps running after it should have stopped.
+    private static Optional<ProofOutcome> await(FutureTask<ProofOutcome> task, TimeBudget budget) {
+        int latePollCount = 0;
+        while (latePollCount < GRACE_POLL_COUNT) {
+            try {
+                return Optional.of(task.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
+            } catch (TimeoutException _) {
+                latePollCount += budget.isExhausted() ? 1 : 0;
+            } catch (InterruptedException _) {
+                budget.control().stop();
+                Thread.currentThread().interrupt();
+                break;
+            } catch (ExecutionException e) {
+                var cause = Objects.requireNonNullElse(e.getCause(), e);
+                Throwables.throwIfUnchecked(cause);
+                throw new IllegalStateException(cause);
+            }
+        }
+        return Optional.empty();
     }
 }

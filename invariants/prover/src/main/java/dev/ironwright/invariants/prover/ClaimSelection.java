@@ -1,0 +1,74 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The claims that a proof must establish, and those that it may use as lemmas.
+///
+/// @param requiredClaims the requested safety claims, or all if none are requested
+/// @param lemmas the other state invariants
+/// @param omittedClaims the reason why each remaining claim is not attempted, by name
+record ClaimSelection(
+        List<ClaimType> requiredClaims, List<ClaimType> lemmas, Map<String, String> omittedClaims) {
+
+    /// Classifies a model's claims.
+    ///
+    /// @throws IllegalArgumentException if a name is not that of a safety claim, or there is none
+    static ClaimSelection of(Model model, List<String> propertyNames) {
+        var safetyClaims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
+        var safetyNames = Values.map(safetyClaims, ClaimType::name);
+        if (safetyClaims.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the model has no safety claims to prove; add a claim that implements"
+                            + " Invariant");
+        }
+        for (var name : propertyNames) {
+            if (!safetyNames.contains(name)) {
+                var problem =
+                        model.claim(name).isPresent()
+                                ? "only safety claims can be proved, and %s is not one"
+                                : "no such property: %s";
+                throw new IllegalArgumentException(
+                        problem.formatted(name) + "; choose one of " + safetyNames);
+            }
+        }
+        var requiredClaims =
+                Values.filter(
+                        safetyClaims,
+                        claim -> propertyNames.isEmpty() || propertyNames.contains(claim.name()));
+        var lemmas =
+                Values.filter(
+                        safetyClaims,
+                        claim ->
+                                !requiredClaims.contains(claim)
+                                        && (claim.is(Invariant.class)
+                                                || claim.is(Witnessed.class)));
+        var omittedClaims = new LinkedHashMap<String, String>();
+        model.claims().stream()
+                .filter(claim ->
+                        !requiredClaims.contains(claim)
+                                && !lemmas.contains(claim)
+                                && !claim.is(Constraint.class)
+                                && !claim.is(Final.class))
+                .forEach(claim -> omittedClaims.put(claim.name(), reasonToOmit(claim)));
+        return new ClaimSelection(requiredClaims, lemmas, omittedClaims);
+    }
+
+    private static String reasonToOmit(ClaimType claim) {
+        if (SymbolicClaim.isSafetyClaim(claim)) {
+            return "not requested";
+        }
+        return claim.is(Reachable.class) ? "a reachability goal" : "a liveness claim";
+    }
+}

@@ -1,0 +1,180 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.invariants.prover.Obligations.Attempt;
+import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
+import dev.ironwright.invariants.prover.system.GuessedInvariant;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Finds an order in which a model's claims can be proved.
+///
+/// Each claim is either *inductive*, assuming all claims before the step, or *implied* in the same
+/// state by the inductive claims and by claims that were shown to be implied earlier. A guess or a
+/// lemma that is neither is dropped, and everything that assumed it is proved again.
+final class ProofSearch {
+    private final Obligations obligations;
+    private final Set<SymbolicClaim> requiredClaims;
+    private final List<SymbolicClaim> claims;
+    private final List<List<GuessedInvariant>> guessGroups = new ArrayList<>();
+    private final Map<String, OpenObligation> droppedLemmas = new LinkedHashMap<>();
+
+    /// Creates a search.
+    ///
+    /// @param claims the required claims and the lemmas, in declaration order
+    /// @param guessGroups groups of alternative guesses, strongest first
+    ProofSearch(
+            Obligations obligations,
+            List<SymbolicClaim> claims,
+            Set<SymbolicClaim> requiredClaims,
+            List<List<GuessedInvariant>> guessGroups) {
+        this.obligations = obligations;
+        this.claims = new ArrayList<>(claims);
+        this.requiredClaims = requiredClaims;
+        guessGroups.forEach(group -> this.guessGroups.add(new ArrayList<>(group)));
+    }
+
+    /// Returns the claims that have not been dropped.
+    List<SymbolicClaim> claims() {
+        return List.copyOf(claims);
+    }
+
+    /// Returns the guesses that have not been dropped.
+    List<GuessedInvariant> guesses() {
+        return guessGroups.stream().flatMap(group -> group.stream().limit(1)).toList();
+    }
+
+    /// Returns the obligation that each dropped lemma failed, by name.
+    Map<String, OpenObligation> droppedLemmas() {
+        return droppedLemmas;
+    }
+
+    /// Returns the obligation that prevents a proof, or empty if all remaining claims and guesses
+    /// are proved.
+    Optional<OpenObligation> run() {
+        while (true) {
+            proveGuesses();
+            var inductiveClaims = withoutImpliedClaims();
+            var failedLemmas = new ArrayList<SymbolicClaim>();
+            for (var claim : List.copyOf(inductiveClaims)) {
+                var openObligation =
+                        obligations.proveInductive(claim, attemptsWith(inductiveClaims));
+                if (openObligation.isEmpty()) {
+                    continue;
+                }
+                if (claim.isStateInvariant()
+                        && obligations.proveImplied(
+                                claim,
+                                Values.filter(inductiveClaims, premise -> premise != claim))) {
+                    inductiveClaims.remove(claim);
+                } else if (requiredClaims.contains(claim)) {
+                    return openObligation;
+                } else {
+                    failedLemmas.add(claim);
+                    droppedLemmas.put(claim.name(), openObligation.get());
+                }
+            }
+            if (!claims.removeAll(failedLemmas)) {
+                return finish(inductiveClaims);
+            }
+        }
+    }
+
+    private Optional<OpenObligation> finish(List<SymbolicClaim> inductiveClaims) {
+        var openObligation = obligations.proveErrorFree(attemptsWith(inductiveClaims));
+        if (openObligation.isEmpty()) {
+            obligations.requireConsistent(claims);
+        }
+        return openObligation;
+    }
+
+    private void proveGuesses() {
+        List<GuessedInvariant> failedGuesses;
+        do {
+            obligations.assumeGuesses(guesses());
+            var attempts =
+                    List.of(
+                            new Attempt(claimsWithoutCounting(), Effort.LOW),
+                            new Attempt(claims(), Effort.LOW));
+            failedGuesses =
+                    Values.filter(
+                            guesses(),
+                            guess -> obligations.proveInductive(guess, attempts).isPresent());
+            for (var group : guessGroups) {
+                group.removeAll(failedGuesses);
+            }
+        } while (!failedGuesses.isEmpty());
+    }
+
+    /// Fewer premises make a query easier, so the claims that count are added only when needed.
+    private List<Attempt> attemptsWith(List<SymbolicClaim> inductiveClaims) {
+        return List.of(
+                new Attempt(claimsWithoutCounting(), Effort.LOW),
+                new Attempt(List.copyOf(inductiveClaims), Effort.FULL),
+                new Attempt(claims(), Effort.LOW));
+    }
+
+    private List<SymbolicClaim> claimsWithoutCounting() {
+        return Values.filter(claims, claim -> !claim.isStateInvariant() || !claim.countsElements());
+    }
+
+    /// Proves as many of the invariants that count as possible to be implied, because they are
+    /// costly as premises, and returns the other claims. Paxos's agreement is such an invariant.
+    private List<SymbolicClaim> withoutImpliedClaims() {
+        var inductiveClaims = new HashSet<>(claimsWithoutCounting());
+        var impliedClaims = new HashSet<SymbolicClaim>();
+        while (true) {
+            var pendingClaims =
+                    Values.filter(
+                            claims,
+                            claim ->
+                                    !inductiveClaims.contains(claim)
+                                            && !impliedClaims.contains(claim));
+            var knownClaims = Values.filter(claims, claim -> !pendingClaims.contains(claim));
+            boolean hasProgressed =
+                    addFirstMatch(
+                                    pendingClaims,
+                                    claim -> isInductiveWith(claim, inductiveClaims, Effort.LOW),
+                                    inductiveClaims)
+                            || addFirstMatch(
+                                    pendingClaims,
+                                    claim -> obligations.proveImplied(claim, knownClaims),
+                                    impliedClaims)
+                            || addFirstMatch(
+                                    pendingClaims,
+                                    claim -> isInductiveWith(claim, inductiveClaims, Effort.FULL),
+                                    inductiveClaims);
+            if (!hasProgressed) {
+                return new ArrayList<>(
+                        Values.filter(claims, claim -> !impliedClaims.contains(claim)));
+            }
+        }
+    }
+
+    private boolean isInductiveWith(
+            SymbolicClaim claim, Set<SymbolicClaim> assumedClaims, Effort effort) {
+        var premises =
+                Values.filter(
+                        claims, premise -> premise == claim || assumedClaims.contains(premise));
+        return obligations.proveInductive(claim, List.of(new Attempt(premises, effort))).isEmpty();
+    }
+
+    private static boolean addFirstMatch(
+            List<SymbolicClaim> candidates,
+            Predicate<SymbolicClaim> condition,
+            Set<SymbolicClaim> destination) {
+        return candidates.stream()
+                .filter(condition)
+                .findFirst()
+                .map(destination::add)
+                .orElse(false);
+    }
+}

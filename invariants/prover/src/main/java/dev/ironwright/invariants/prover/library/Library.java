@@ -1,0 +1,122 @@
+package dev.ironwright.invariants.prover.library;
+
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Composite;
+import dev.ironwright.invariants.prover.value.Value.Lambda;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.invariants.prover.value.Value.Opaque;
+import dev.ironwright.invariants.prover.value.Value.OptionalValue;
+import dev.ironwright.invariants.prover.value.Value.Scalar;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Setup;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/// Dispatches library calls to the classes that define their meaning.
+public final class Library {
+    private static final Set<Class<?>> PLAIN_API_RECORDS =
+            Set.of(HostId.class, Packet.class, At.class, Outcome.Send.class, Change.class);
+
+    private Library() {}
+
+    /// Returns true for a record of the API whose constructor only stores its arguments.
+    public static boolean isPlainRecord(Class<?> type) {
+        return PLAIN_API_RECORDS.contains(type);
+    }
+
+    /// Evaluates `new type(arguments)`.
+    public static Value construct(Class<?> type, List<Value> arguments) {
+        if (isPlainRecord(type)) {
+            return new Composite(type, arguments);
+        }
+        if (type == Setup.class && arguments.isEmpty()) {
+            return new Opaque(Layout.EMPTY);
+        }
+        return CollectionMethods.construct(type, arguments);
+    }
+
+    public static Value callStatic(LibraryCall call) {
+        return switch (call.owner()) {
+            case "Math", "Integer", "Long" -> NumberMethods.callStatic(call);
+            case "Values" -> ValuesMethods.callStatic(call);
+            case "Outcome", "HostId" -> ModellingMethods.callStatic(call);
+            case "Optional" -> OptionalMethods.callStatic(call);
+            default ->
+                    switch (call.qualifiedSignature()) {
+                        case "Objects.equals/2" ->
+                                Value.of(Equality.of(call.argument(0), call.argument(1)));
+                        case "Predicate.not/1" -> negate(call.argument(0));
+                        default -> CollectionMethods.callStatic(call);
+                    };
+        };
+    }
+
+    /// Evaluates an instance method for one alternative of its receiver.
+    public static Value call(Value receiver, LibraryCall call) {
+        return switch (receiver) {
+            case SymbolicCollection collection -> CollectionMethods.call(collection, call);
+            case OptionalValue optional -> OptionalMethods.call(optional, call);
+            case Scalar scalar
+                    when scalar.type() == String.class && call.name().equals("formatted") ->
+                    format(scalar, call);
+            case Scalar scalar -> NumberMethods.call(scalar, call);
+            case Opaque(Layout layout) -> new Opaque(SetupMethods.call(layout, call));
+            case Opaque(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
+            case Composite composite -> ModellingMethods.call(composite, call);
+            case Lambda _ when call.qualifiedSignature().equals("Predicate.negate/0") ->
+                    negate(receiver);
+            default -> throw call.unsupported();
+        };
+    }
+
+    /// Returns the collection after a call that changes it.
+    public static Value mutate(Value receiver, LibraryCall call) {
+        return Choices.mapAlternatives(
+                receiver, collection -> CollectionMethods.mutate(collection.elements(), call));
+    }
+
+    /// Returns the values of the functions that stand for library methods, for validation.
+    public static Map<String, ToLongFunction<List<Long>>> computedFunctions() {
+        return NumberMethods.COMPUTED_FUNCTIONS;
+    }
+
+    private static Value negate(Value predicate) {
+        return new Lambda(
+                arguments -> Value.of(Terms.not(predicate.call(arguments.getFirst()).condition())));
+    }
+
+    /// Accepts a constant format of `%s` and `%d` that cannot throw.
+    private static Value format(Scalar format, LibraryCall call) {
+        if (!format.term().isNumber()) {
+            throw call.unsupported();
+        }
+        var textsAfterPercentSigns =
+                Translation.stringOf(format.term().value()).orElseThrow().split("%", -1);
+        for (int i = 1; i < textsAfterPercentSigns.length; i++) {
+            var conversion = textsAfterPercentSigns[i];
+            if (i > call.arguments().size()
+                    || !(conversion.startsWith("s")
+                            || conversion.startsWith("d")
+                                    && call.argument(i - 1) instanceof Scalar scalar
+                                    && scalar.isInteger())) {
+                throw new UnsupportedConstructException(
+                        "this format string", "Use only %s and %d.");
+            }
+        }
+        return Marker.TEXT;
+    }
+}

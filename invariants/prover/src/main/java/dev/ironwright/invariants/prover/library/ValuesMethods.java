@@ -1,0 +1,60 @@
+package dev.ironwright.invariants.prover.library;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Value;
+
+/// The operations of the modelling API's `Values` on sets and lists.
+final class ValuesMethods {
+    private ValuesMethods() {}
+
+    static Value callStatic(LibraryCall call) {
+        return switch (call.signature()) {
+            case "plus/2", "append/2" -> call.collection(0).plus(call.argument(1));
+            case "minus/2" -> call.collection(0).minus(call.argument(1));
+            case "union/2" ->
+                    SymbolicCollection.setOf(
+                            call.collection(0).concat(call.collection(1))::anyMatch);
+            case "intersection/2" -> call.collection(0).filter(call.collection(1)::contains);
+            case "difference/2" ->
+                    call.collection(0)
+                            .filter(element -> Terms.not(call.collection(1).contains(element)));
+            case "filter/2" -> call.collection(0).filter(call.predicate(1)).evaluated();
+            case "map/2" -> {
+                var results = call.collection(0).map(call.argument(1)::call).evaluated();
+                yield call.collection(0).isSet() ? results.toSet() : results;
+            }
+            case "prepend/2" -> SymbolicCollection.of(call.argument(0)).concat(call.collection(1));
+            case "concat/2" -> call.collection(0).concat(call.collection(1));
+            case "replace/3" -> call.collection(0).replace(call.integer(1), call.argument(2));
+            case "removeAt/2" -> removeAt(call.collection(0), call.integer(1));
+            case "tail/1" -> removeAt(call.collection(0), Terms.ZERO);
+            case "range/2" ->
+                    SymbolicCollection.range(
+                            call.integer(0), Terms.plus(call.integer(1), Terms.ONE));
+            case "only/2" ->
+                    call.collection(0)
+                            .asList()
+                            .flatMap(Choices::alternativesOf)
+                            .filter(element ->
+                                    ModellingMethods.isInstance(
+                                            element, call.argument(1).payloadAs(Class.class)));
+            default -> throw call.unsupported();
+        };
+    }
+
+    private static Value removeAt(SymbolicCollection list, Term removedIndex) {
+        list.get(removedIndex);
+        return SymbolicCollection.range(Terms.ZERO, Terms.minus(list.size(), Terms.ONE))
+                .map(position -> {
+                    var index = position.term();
+                    return list.elementAt(
+                            Terms.conditional(
+                                    Terms.less(index, removedIndex),
+                                    index,
+                                    Terms.plus(index, Terms.ONE)));
+                });
+    }
+}

@@ -1,0 +1,179 @@
+package dev.ironwright.invariants.prover.logic;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// An immutable formula or integer expression. [Terms] creates and simplifies them.
+public final class Term {
+    private static final AtomicLong NEXT_VARIABLE_ID = new AtomicLong();
+
+    private final Operator operator;
+    private final String name;
+
+    /// The value of a number, or the id of a variable.
+    private final long number;
+
+    private final boolean isBoolean;
+    private final List<Term> arguments;
+    private final boolean yields;
+    private final Set<Long> freeVariableIds;
+    private final int hash;
+
+    private Term(
+            Operator operator, String name, long number, boolean isBoolean, List<Term> arguments) {
+        this.operator = operator;
+        this.name = name;
+        this.number = number;
+        this.isBoolean = isBoolean;
+        this.arguments = List.copyOf(arguments);
+        hash = Objects.hash(operator.symbol(), name, number, this.arguments);
+        yields =
+                operator == Operator.YIELD
+                        || isBoolean && arguments.stream().anyMatch(Term::yields);
+        freeVariableIds =
+                operator == Operator.VARIABLE
+                        ? Set.of(number)
+                        : freeVariablesOf(operator, arguments);
+    }
+
+    private static Set<Long> freeVariablesOf(Operator operator, List<Term> arguments) {
+        if (arguments.size() == 1) {
+            return arguments.getFirst().freeVariableIds;
+        }
+        var variableIds = new HashSet<Long>();
+        arguments.forEach(argument -> variableIds.addAll(argument.freeVariableIds));
+        if (operator == Operator.EXISTS || operator == Operator.FORALL) {
+            variableIds.removeAll(arguments.getFirst().freeVariableIds);
+        }
+        return variableIds;
+    }
+
+    /// Applies an operator without simplification.
+    static Term apply(Operator operator, boolean isBoolean, List<Term> arguments) {
+        return new Term(operator, "", 0, isBoolean, arguments);
+    }
+
+    public static Term number(long value) {
+        return new Term(Operator.NUMBER, "", value, false, List.of());
+    }
+
+    /// Returns a variable that differs from all others. Its id has no effect on solver queries.
+    public static Term freshVariable(boolean isBoolean) {
+        return new Term(
+                Operator.VARIABLE, "", NEXT_VARIABLE_ID.getAndIncrement(), isBoolean, List.of());
+    }
+
+    /// Applies the uninterpreted function with this name.
+    public static Term function(String name, boolean isBoolean, List<Term> arguments) {
+        return new Term(Operator.FUNCTION, name, 0, isBoolean, arguments);
+    }
+
+    Term withArguments(List<Term> newArguments) {
+        return new Term(operator, name, number, isBoolean, newArguments);
+    }
+
+    public Operator operator() {
+        return operator;
+    }
+
+    public boolean is(Operator expectedOperator) {
+        return operator == expectedOperator;
+    }
+
+    public boolean isTrue() {
+        return is(Operator.TRUE);
+    }
+
+    public boolean isFalse() {
+        return is(Operator.FALSE);
+    }
+
+    public boolean isNumber() {
+        return is(Operator.NUMBER);
+    }
+
+    public boolean isLiteral() {
+        return isNumber() || isTrue() || isFalse();
+    }
+
+    public boolean isBoolean() {
+        return isBoolean;
+    }
+
+    /// Returns the name of an uninterpreted function.
+    public String name() {
+        return name;
+    }
+
+    /// Returns the value of a number, or the id of a variable.
+    public long value() {
+        assert isNumber() || is(Operator.VARIABLE) : this;
+        return number;
+    }
+
+    public List<Term> arguments() {
+        return arguments;
+    }
+
+    public Term argument(int index) {
+        return arguments.get(index);
+    }
+
+    public List<Term> conjuncts() {
+        return is(Operator.AND) ? arguments : List.of(this);
+    }
+
+    /// Returns true for a part of an aggregate's body that produces tuples.
+    boolean yields() {
+        return yields;
+    }
+
+    Set<Long> freeVariableIds() {
+        return freeVariableIds;
+    }
+
+    /// Returns true if the term has no free variables.
+    public boolean isClosed() {
+        return freeVariableIds.isEmpty();
+    }
+
+    /// Visits this term and all its subterms, in pre-order.
+    public void forEachSubterm(Consumer<Term> visitor) {
+        visitor.accept(this);
+        arguments.forEach(argument -> argument.forEachSubterm(visitor));
+    }
+
+    /// Returns true if this term or one of its subterms satisfies the condition.
+    public boolean anySubterm(Predicate<Term> condition) {
+        return condition.test(this)
+                || arguments.stream().anyMatch(argument -> argument.anySubterm(condition));
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return this == object
+                || object instanceof Term term
+                        && hash == term.hash
+                        && operator == term.operator
+                        && number == term.number
+                        && name.equals(term.name)
+                        && arguments.equals(term.arguments);
+    }
+
+    @Override
+    public String toString() {
+        return SmtLib.format(this, false);
+    }
+}

@@ -1,0 +1,352 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.Tree;
+
+import dev.ironwright.invariants.prover.library.Library;
+import dev.ironwright.invariants.prover.library.LibraryCall;
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnknownValues;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Composite;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Records;
+
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.ElementFilter;
+
+/// Calls a model's methods and constructors on symbolic values, by inlining their source.
+public final class Evaluator {
+    private static final int MAX_CALL_DEPTH = 40;
+    private static final Set<String> LIBRARY_PACKAGES =
+            Set.of(
+                    "java.lang",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream",
+                    Protocol.class.getPackageName());
+
+    private final SourceIndex sources;
+    private final Expressions expressions;
+    private final Statements statements;
+    private final Map<List<Object>, ExecutableElement> overridesByClassAndMethod = new HashMap<>();
+    private int callDepth;
+
+    public Evaluator(SourceIndex sources) {
+        this.sources = sources;
+        expressions = new Expressions(sources, this);
+        statements = new Statements(sources, expressions);
+    }
+
+    public SourceIndex sources() {
+        return sources;
+    }
+
+    Statements statements() {
+        return statements;
+    }
+
+    /// Calls the method that `declaringType` declares with this name and number of parameters.
+    public Value call(
+            Value receiver, Class<?> declaringType, String methodName, Value... arguments) {
+        return invoke(
+                methodOf(declaringType, methodName, arguments.length),
+                receiver,
+                List.of(arguments));
+    }
+
+    /// Returns true if the model's source implements a method without parameters for a class.
+    public boolean overrides(Class<?> type, Class<?> declaringType, String methodName) {
+        return sources.declarationOf(overrideIn(type, methodOf(declaringType, methodName, 0)))
+                != null;
+    }
+
+    private ExecutableElement methodOf(
+            Class<?> declaringType, String methodName, int parameterCount) {
+        return ElementFilter.methodsIn(sources.typeElementOf(declaringType).getEnclosedElements())
+                .stream()
+                .filter(method ->
+                        method.getSimpleName().contentEquals(methodName)
+                                && method.getParameters().size() == parameterCount)
+                .findFirst()
+                .orElseThrow(() -> SourceIndex.missingSource("the method " + methodName));
+    }
+
+    /// Calls the canonical constructor of a record.
+    public Value construct(Class<?> recordClass, List<Value> arguments) {
+        var constructor =
+                ElementFilter.constructorsIn(
+                                sources.typeElementOf(recordClass).getEnclosedElements())
+                        .stream()
+                        .filter(sources.elements()::isCanonicalConstructor)
+                        .findFirst();
+        if (constructor.isEmpty() && !Library.isPlainRecord(recordClass)) {
+            throw SourceIndex.missingSource("the record " + recordClass.getSimpleName());
+        }
+        return constructor
+                .map(canonical -> construct(canonical, arguments))
+                .orElseGet(() -> Library.construct(recordClass, arguments));
+    }
+
+    Value construct(ExecutableElement constructor, List<Value> arguments) {
+        var type = sources.classOf(constructor.getEnclosingElement());
+        if (!(sources.declarationOf(constructor) instanceof MethodTree declaration)) {
+            return Library.construct(type, convertArguments(constructor, arguments));
+        }
+        if (!type.isRecord()) {
+            return constructStatelessObject(type, declaration);
+        }
+        sources.requirePlainRecord(type);
+        if (!sources.elements().isCanonicalConstructor(constructor)) {
+            throw new UnsupportedConstructException(
+                    "a constructor that is not canonical", "Use a static factory method.");
+        }
+        return inline(
+                constructor,
+                Marker.UNDEFINED,
+                arguments,
+                bindings ->
+                        UnknownValues.completeRecord(
+                                type,
+                                constructor.getParameters().stream()
+                                        .map(parameter ->
+                                                JavaTypes.convert(
+                                                        bindings.find(parameter).orElseThrow(),
+                                                        parameter.asType()))
+                                        .toList()));
+    }
+
+    /// Creates a specification, which is the only object that need not be a record.
+    private static Value constructStatelessObject(Class<?> type, MethodTree constructor) {
+        if (!Specification.class.isAssignableFrom(type)
+                || !constructor.getParameters().isEmpty()
+                || constructor.getBody().getStatements().size() > 1) {
+            throw new UnsupportedConstructException(
+                    "an instance of the class " + type.getSimpleName(), "Use a record.");
+        }
+        return Value.composite(type);
+    }
+
+    /// Calls a method, with dynamic dispatch on each alternative of the receiver.
+    Value invoke(ExecutableElement method, Value receiver, List<Value> arguments) {
+        Translation.checkDeadline();
+        var result =
+                method.getModifiers().contains(Modifier.STATIC)
+                        ? invokeStatic(method, arguments)
+                        : Choices.mapAlternatives(
+                                receiver,
+                                alternative -> invokeVirtual(method, alternative, arguments));
+        return JavaTypes.convert(result, method.getReturnType());
+    }
+
+    private Value invokeStatic(ExecutableElement method, List<Value> arguments) {
+        if (hasBody(method)) {
+            return inline(method, Marker.UNDEFINED, arguments, _ -> Marker.UNDEFINED);
+        }
+        var owner = method.getEnclosingElement();
+        if (owner.getKind() == ElementKind.ENUM
+                && method.getSimpleName().contentEquals("values")
+                && arguments.isEmpty()) {
+            return new Value.Opaque(
+                    new LibraryCall.Array(SymbolicCollection.constantsOf(sources.classOf(owner))));
+        }
+        return Library.callStatic(libraryCall(method, arguments));
+    }
+
+    private Value invokeVirtual(
+            ExecutableElement declaredMethod, Value receiver, List<Value> arguments) {
+        var name = declaredMethod.getSimpleName().toString();
+        if (name.equals("hashCode")) {
+            throw new UnsupportedConstructException("a hash code");
+        }
+        if (receiver instanceof Value.Lambda
+                && declaredMethod.getModifiers().contains(Modifier.ABSTRACT)
+                && isFunctionalMethod(declaredMethod)) {
+            return receiver.call(convertArguments(declaredMethod, arguments).toArray(Value[]::new));
+        }
+        var method =
+                switch (receiver) {
+                    case Composite composite -> overrideIn(composite.type(), declaredMethod);
+                    case Value.Scalar scalar ->
+                            overrideIn(requireNoConstantBodies(scalar.type()), declaredMethod);
+                    default -> declaredMethod;
+                };
+        if (hasBody(method)) {
+            return inline(method, receiver, arguments, _ -> Marker.UNDEFINED);
+        }
+        if (name.equals("equals") && arguments.size() == 1) {
+            return Value.of(Equality.of(receiver, arguments.getFirst()));
+        }
+        var component = arguments.isEmpty() ? componentOf(receiver, name) : Optional.<Value>empty();
+        return component.orElseGet(() -> Library.call(receiver, libraryCall(method, arguments)));
+    }
+
+    /// Returns false for the methods of a `Part`, which is represented by a lambda.
+    private boolean isFunctionalMethod(ExecutableElement method) {
+        return !method.getSimpleName().contentEquals("equals")
+                && sources.elements()
+                        .isFunctionalInterface((TypeElement) method.getEnclosingElement());
+    }
+
+    private static Class<?> requireNoConstantBodies(Class<?> scalarClass) {
+        if (scalarClass.isEnum() && scalarClass.isSealed()) {
+            throw new UnsupportedConstructException(
+                    "a method of an enum whose constants have bodies",
+                    "Use a switch expression on this.");
+        }
+        return scalarClass;
+    }
+
+    private ExecutableElement overrideIn(Class<?> receiverClass, ExecutableElement declaredMethod) {
+        return overridesByClassAndMethod.computeIfAbsent(
+                List.of(receiverClass, declaredMethod),
+                _ -> {
+                    var type = sources.typeElementOf(receiverClass);
+                    var method = declaredMethod;
+                    for (var member :
+                            ElementFilter.methodsIn(sources.elements().getAllMembers(type))) {
+                        if (member.getSimpleName().equals(method.getSimpleName())
+                                && sources.elements().overrides(member, method, type)) {
+                            method = member;
+                        }
+                    }
+                    return method;
+                });
+    }
+
+    private boolean hasBody(ExecutableElement method) {
+        return sources.declarationOf(method) instanceof MethodTree declaration
+                && declaration.getBody() != null;
+    }
+
+    LibraryCall libraryCall(ExecutableElement method, List<Value> arguments) {
+        var owner = method.getEnclosingElement();
+        if (!LIBRARY_PACKAGES.contains(
+                sources.elements().getPackageOf(owner).getQualifiedName().toString())) {
+            throw new UnsupportedConstructException(
+                    "the method " + owner.getSimpleName() + "." + method.getSimpleName());
+        }
+        return new LibraryCall(
+                owner.getSimpleName().toString(),
+                method.getSimpleName().toString(),
+                convertArguments(method, arguments));
+    }
+
+    /// Applies the parameter types. An array is accepted only as the variable-arity argument.
+    private static List<Value> convertArguments(ExecutableElement method, List<Value> arguments) {
+        var parameters = method.getParameters();
+        var convertedArguments = new ArrayList<Value>();
+        for (int i = 0; i < arguments.size(); i++) {
+            var parameterType = parameters.get(Math.min(i, parameters.size() - 1)).asType();
+            boolean isArrayParameter =
+                    parameterType.getKind() == TypeKind.ARRAY
+                            && arguments.size() == parameters.size();
+            if (LibraryCall.isArray(arguments.get(i)) && !isArrayParameter) {
+                throw new UnsupportedConstructException("an array", "Use a List.");
+            }
+            convertedArguments.add(JavaTypes.convert(arguments.get(i), parameterType));
+        }
+        return convertedArguments;
+    }
+
+    /// Returns the stored value of a record component, if the value has one with this name.
+    static Optional<Value> componentOf(Value value, String name) {
+        return value instanceof Composite(var type, var fields) && type.isRecord()
+                ? componentIndex(type, name).map(fields::get)
+                : Optional.empty();
+    }
+
+    private static Optional<Integer> componentIndex(Class<?> recordClass, String name) {
+        int index =
+                Records.components(recordClass).stream()
+                        .map(RecordComponent::getName)
+                        .toList()
+                        .indexOf(name);
+        return index < 0 ? Optional.empty() : Optional.of(index);
+    }
+
+    /// Evaluates `Copyable.with` for the component with this name.
+    Value copyWith(Value original, String componentName, Value newValue) {
+        return Choices.mapAlternatives(
+                original,
+                alternative -> {
+                    if (!(alternative instanceof Composite(var type, var fields))
+                            || componentOf(alternative, componentName).isEmpty()) {
+                        throw new UnsupportedConstructException(
+                                "with for anything but a record component");
+                    }
+                    return construct(
+                            type,
+                            Values.replace(
+                                    fields,
+                                    componentIndex(type, componentName).orElseThrow(),
+                                    newValue));
+                });
+    }
+
+    private Value inline(
+            ExecutableElement method,
+            Value receiver,
+            List<Value> arguments,
+            Function<Bindings, Value> resultAtEnd) {
+        if (method.isVarArgs()) {
+            throw new UnsupportedConstructException("a method with variable arity", "Pass a List.");
+        }
+        var declaration = (MethodTree) Objects.requireNonNull(sources.declarationOf(method));
+        return evaluateBody(
+                declaration.getBody(),
+                bind(new Bindings(receiver), method.getParameters(), arguments),
+                resultAtEnd);
+    }
+
+    static Bindings bind(
+            Bindings outerBindings, List<? extends Element> parameters, List<Value> arguments) {
+        var bindings = outerBindings;
+        for (int i = 0; i < parameters.size(); i++) {
+            bindings =
+                    bindings.with(
+                            parameters.get(i),
+                            JavaTypes.convert(arguments.get(i), parameters.get(i).asType()));
+        }
+        return bindings;
+    }
+
+    /// Evaluates the body of a method or a lambda.
+    Value evaluateBody(Tree body, Bindings bindings, Function<Bindings, Value> resultAtEnd) {
+        if (callDepth >= MAX_CALL_DEPTH) {
+            throw new UnsupportedConstructException("recursion");
+        }
+        callDepth++;
+        try {
+            return body instanceof StatementTree statement
+                    ? statements.execute(statement, bindings, resultAtEnd)
+                    : expressions.evaluate((ExpressionTree) body, bindings);
+        } finally {
+            callDepth--;
+        }
+    }
+}

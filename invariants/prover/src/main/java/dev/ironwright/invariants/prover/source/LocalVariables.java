@@ -1,0 +1,81 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import javax.lang.model.element.Element;
+
+/// Decides when the objects in local variables can be treated as values.
+record LocalVariables(SourceIndex sources) {
+    private static final Set<String> MUTATING_METHODS = Set.of("add", "addAll", "remove", "set");
+    private static final Set<String> READING_METHODS =
+            Set.of("size", "contains", "containsAll", "get", "isEmpty");
+
+    static boolean isMutatingMethod(String methodName) {
+        return MUTATING_METHODS.contains(methodName);
+    }
+
+    /// Returns true if a variable holds a new collection that has no alias until the call ends, so
+    /// that changing the collection is the same as assigning the variable.
+    boolean isUnaliasedDuring(Element variable, MethodInvocationTree call) {
+        return sources.declarationOf(variable) instanceof VariableTree declaration
+                && declaration.getInitializer() instanceof NewClassTree
+                && sources.usesOf(variable).stream()
+                        .allMatch(
+                                use -> firstPossibleAlias(declaration, use) >= sources.endOf(call));
+    }
+
+    /// Returns the position from which a use may create an alias. A use in a loop precedes the
+    /// whole loop, and a lambda keeps the collection whatever it does with it.
+    private long firstPossibleAlias(VariableTree declaration, TreePath use) {
+        var repeatedScopes = repeatedScopesAround(use, declaration);
+        boolean isOnlyReceiver =
+                use.getParentPath().getLeaf() instanceof MemberSelectTree select
+                        && (MUTATING_METHODS.contains(select.getIdentifier().toString())
+                                || READING_METHODS.contains(select.getIdentifier().toString()));
+        if (isOnlyReceiver
+                && repeatedScopes.stream().noneMatch(LambdaExpressionTree.class::isInstance)) {
+            return Long.MAX_VALUE;
+        }
+        return sources.startOf(repeatedScopes.isEmpty() ? use.getLeaf() : repeatedScopes.getLast());
+    }
+
+    /// Returns true if a variable's stream is used at most once, as Java requires.
+    boolean isUsedAtMostOnce(Element variable) {
+        var uses = sources.usesOf(variable);
+        return uses.isEmpty()
+                || uses.size() == 1
+                        && sources.declarationOf(variable) instanceof VariableTree declaration
+                        && repeatedScopesAround(uses.getFirst(), declaration).isEmpty();
+    }
+
+    /// Returns the loops and lambdas that contain a use but not the declaration, innermost first.
+    private List<Tree> repeatedScopesAround(TreePath use, VariableTree declaration) {
+        var scopes = new ArrayList<Tree>();
+        for (var enclosingTree : use) {
+            boolean isRepeated =
+                    switch (enclosingTree.getKind()) {
+                        case LAMBDA_EXPRESSION,
+                                ENHANCED_FOR_LOOP,
+                                FOR_LOOP,
+                                WHILE_LOOP,
+                                DO_WHILE_LOOP ->
+                                true;
+                        default -> false;
+                    };
+            if (isRepeated && sources.startOf(enclosingTree) > sources.startOf(declaration)) {
+                scopes.add(enclosingTree);
+            }
+        }
+        return scopes;
+    }
+}

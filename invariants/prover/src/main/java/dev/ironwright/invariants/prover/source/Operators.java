@@ -1,0 +1,95 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.UnaryTree;
+
+import dev.ironwright.invariants.prover.library.NumberMethods;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+
+import java.util.function.Supplier;
+
+import javax.lang.model.type.TypeKind;
+
+/// Java's unary and binary operators. Integers are mathematical.
+record Operators(SourceIndex sources) {
+
+    Value applyUnary(UnaryTree expression, Value operand) {
+        return switch (expression.getKind()) {
+            case LOGICAL_COMPLEMENT -> Value.of(Terms.not(operand.condition()));
+            case UNARY_MINUS -> Value.of(NumberMethods.negate(operand.term()));
+            case UNARY_PLUS -> operand;
+            default -> throw unsupported(expression);
+        };
+    }
+
+    Value applyBinary(BinaryTree expression, Value left, Supplier<Value> right) {
+        var resultKind = sources.typeOf(expression).getKind();
+        if (resultKind == TypeKind.BOOLEAN) {
+            return Value.of(applyBooleanOperator(expression, left, right));
+        }
+        var rightValue = right.get();
+        return resultKind.isPrimitive()
+                ? Value.of(applyArithmetic(expression, left.term(), rightValue.term()))
+                : Value.Marker.TEXT;
+    }
+
+    private Term applyBooleanOperator(BinaryTree expression, Value left, Supplier<Value> right) {
+        return switch (expression.getKind()) {
+            case CONDITIONAL_AND -> Failures.and(left.condition(), () -> right.get().condition());
+            case CONDITIONAL_OR ->
+                    Terms.not(
+                            Failures.and(
+                                    Terms.not(left.condition()),
+                                    () -> Terms.not(right.get().condition())));
+            case AND -> Terms.and(left.condition(), right.get().condition());
+            case OR -> Terms.or(left.condition(), right.get().condition());
+            case XOR -> Terms.not(Terms.equal(left.condition(), right.get().condition()));
+            case EQUAL_TO -> areEqual(expression, left, right.get());
+            case NOT_EQUAL_TO -> Terms.not(areEqual(expression, left, right.get()));
+            case LESS_THAN -> Terms.less(left.term(), right.get().term());
+            case LESS_THAN_EQUAL -> Terms.atMost(left.term(), right.get().term());
+            case GREATER_THAN -> Terms.less(right.get().term(), left.term());
+            case GREATER_THAN_EQUAL -> Terms.atMost(right.get().term(), left.term());
+            default -> throw unsupported(expression);
+        };
+    }
+
+    /// In a model, `==` on references means `equals`, except for the objects in static fields.
+    private Term areEqual(BinaryTree expression, Value left, Value right) {
+        var leftType = sources.typeOf(expression.getLeftOperand());
+        var rightType = sources.typeOf(expression.getRightOperand());
+        if (JavaTypes.isInteger(leftType) && JavaTypes.isInteger(rightType)) {
+            return Terms.equal(left.term(), right.term());
+        }
+        if (JavaTypes.isStream(leftType)
+                || sources.hasConstantObjects()
+                        && JavaTypes.mayHaveIdentity(leftType)
+                        && JavaTypes.mayHaveIdentity(rightType)) {
+            throw new UnsupportedConstructException(
+                    "== on objects that may be constants", "Use equals.");
+        }
+        return Equality.of(left, right);
+    }
+
+    private static Term applyArithmetic(BinaryTree expression, Term left, Term right) {
+        return switch (expression.getKind()) {
+            case PLUS -> Terms.plus(left, right);
+            case MINUS -> Terms.minus(left, right);
+            case MULTIPLY -> Terms.times(left, right);
+            case DIVIDE -> NumberMethods.divide(left, right);
+            case REMAINDER -> NumberMethods.remainder(left, right);
+            default -> throw unsupported(expression);
+        };
+    }
+
+    private static UnsupportedConstructException unsupported(ExpressionTree expression) {
+        return new UnsupportedConstructException(
+                "the operator \"" + Expressions.kindName(expression) + "\"");
+    }
+}

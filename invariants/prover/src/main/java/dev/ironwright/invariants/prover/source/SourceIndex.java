@@ -1,0 +1,231 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+
+import dev.ironwright.invariants.prover.library.Library;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.protocols.loader.ResolvedSources;
+import dev.ironwright.protocols.loader.SourceFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+
+/// Connects a model's syntax trees, javac's elements and the loaded classes.
+public final class SourceIndex {
+    private final Trees trees;
+    private final Elements elements;
+    private final ClassLoader classLoader;
+    private final Map<Tree, TreePath> pathsByTree = new IdentityHashMap<>();
+    private final Map<Element, Tree> declarationsByElement = new HashMap<>();
+    private final Map<String, TypeElement> typesByBinaryName = new LinkedHashMap<>();
+    private final Map<Element, List<TreePath>> usesByVariable = new HashMap<>();
+    private boolean hasStaticInitializer;
+    private boolean hasConstantObjects;
+
+    public SourceIndex(ResolvedSources sources, ClassLoader classLoader) {
+        trees = sources.trees();
+        elements = sources.task().getElements();
+        this.classLoader = classLoader;
+        for (var unit : sources.syntaxTreesByFile().values()) {
+            new TreePathScanner<@Nullable Void, @Nullable Void>() {
+                @Override
+                public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+                    if (tree != null) {
+                        index(new TreePath(getCurrentPath(), tree));
+                    }
+                    return super.scan(tree, unused);
+                }
+            }.scan(new TreePath(unit), null);
+        }
+    }
+
+    private void index(TreePath path) {
+        var tree = path.getLeaf();
+        pathsByTree.put(tree, path);
+        hasStaticInitializer |= tree instanceof BlockTree block && block.isStatic();
+        if (!(tree instanceof ClassTree
+                || tree instanceof MethodTree
+                || tree instanceof VariableTree
+                || tree instanceof IdentifierTree)) {
+            return;
+        }
+        var element = trees.getElement(path);
+        if (element == null) {
+            return;
+        }
+        if (tree instanceof IdentifierTree) {
+            usesByVariable.computeIfAbsent(element, _ -> new ArrayList<>()).add(path);
+            return;
+        }
+        declarationsByElement.put(element, tree);
+        if (element instanceof TypeElement type) {
+            typesByBinaryName.put(elements.getBinaryName(type).toString(), type);
+        }
+        hasConstantObjects |=
+                element.getKind() == ElementKind.FIELD
+                        && element.getModifiers().contains(Modifier.STATIC)
+                        && JavaTypes.mayHaveIdentity(element.asType());
+    }
+
+    Elements elements() {
+        return elements;
+    }
+
+    boolean hasStaticInitializer() {
+        return hasStaticInitializer;
+    }
+
+    /// Returns true if a static field may hold an object that `==` compares by identity.
+    boolean hasConstantObjects() {
+        return hasConstantObjects;
+    }
+
+    private TreePath pathOf(Tree tree) {
+        return Objects.requireNonNull(pathsByTree.get(tree));
+    }
+
+    Optional<Element> findElement(Tree tree) {
+        return Optional.ofNullable(trees.getElement(pathOf(tree)));
+    }
+
+    Element elementOf(Tree tree) {
+        return findElement(tree)
+                .orElseThrow(() -> new UnsupportedConstructException("the expression " + tree));
+    }
+
+    TypeMirror typeOf(Tree tree) {
+        var type = trees.getTypeMirror(pathOf(tree));
+        if (type == null || type.getKind() == TypeKind.ERROR) {
+            throw new UnsupportedConstructException(
+                    "code whose types cannot be resolved from the sources");
+        }
+        return type;
+    }
+
+    /// Returns the declaration of an element, or null if it is not part of the model's sources.
+    @Nullable Tree declarationOf(Element element) {
+        return declarationsByElement.get(element);
+    }
+
+    List<TreePath> usesOf(Element variable) {
+        return usesByVariable.getOrDefault(variable, List.of());
+    }
+
+    long startOf(Tree tree) {
+        return trees.getSourcePositions().getStartPosition(pathOf(tree).getCompilationUnit(), tree);
+    }
+
+    long endOf(Tree tree) {
+        return trees.getSourcePositions().getEndPosition(pathOf(tree).getCompilationUnit(), tree);
+    }
+
+    TypeElement typeElementOf(Class<?> type) {
+        var typeElement = typesByBinaryName.get(type.getName());
+        if (typeElement == null && type.getCanonicalName() != null) {
+            typeElement = elements.getTypeElement(type.getCanonicalName());
+        }
+        if (typeElement == null) {
+            throw missingSource(type.getName());
+        }
+        return typeElement;
+    }
+
+    Class<?> classOf(Element typeElement) {
+        if (!(typeElement instanceof TypeElement type)) {
+            throw new UnsupportedConstructException("the type " + typeElement);
+        }
+        try {
+            return Class.forName(elements.getBinaryName(type).toString(), false, classLoader);
+        } catch (ClassNotFoundException _) {
+            throw missingSource(type.toString());
+        }
+    }
+
+    static UnsupportedConstructException missingSource(String name) {
+        return new UnsupportedConstructException(name + ", whose source is not part of the model");
+    }
+
+    /// Returns the position of a class in the order in which the sources declare their types.
+    public int declarationIndexOf(Class<?> type) {
+        return List.copyOf(typesByBinaryName.keySet()).indexOf(type.getName());
+    }
+
+    /// Checks that a record's source is known, and that it is compared by its components.
+    public void requirePlainRecord(Class<?> recordClass) {
+        if (Library.isPlainRecord(recordClass)) {
+            return;
+        }
+        var type = typesByBinaryName.get(recordClass.getName());
+        if (type == null) {
+            throw missingSource("the record " + recordClass.getSimpleName());
+        }
+        for (var method : ElementFilter.methodsIn(type.getEnclosedElements())) {
+            var declaration = declarationOf(method);
+            if (declaration != null && method.getSimpleName().contentEquals("equals")) {
+                throw locate(
+                        new UnsupportedConstructException(
+                                "a custom equals method",
+                                "Let the record compare its components, and rename the method."),
+                        declaration);
+            }
+        }
+    }
+
+    /// Runs an evaluation, and reports unsupported constructs without a location at this tree.
+    <T> T locatedAt(Tree tree, Supplier<T> evaluation) {
+        try {
+            return evaluation.get();
+        } catch (UnsupportedConstructException e) {
+            throw locate(e, tree);
+        }
+    }
+
+    /// Runs an evaluation, and reports unsupported constructs without a location at a class.
+    public <T> T locatedAt(Class<?> type, Supplier<T> evaluation) {
+        var typeElement = typesByBinaryName.get(type.getName());
+        var declaration = typeElement == null ? null : declarationOf(typeElement);
+        return declaration == null ? evaluation.get() : locatedAt(declaration, evaluation);
+    }
+
+    private UnsupportedConstructException locate(
+            UnsupportedConstructException exception, Tree tree) {
+        var unit = pathOf(tree).getCompilationUnit();
+        // A chain of calls starts on its first line, but the method's name may be further down.
+        long position =
+                tree instanceof MethodInvocationTree call
+                        ? endOf(call.getMethodSelect()) - 1
+                        : startOf(tree);
+        return position < 0
+                ? exception
+                : exception.locatedAt(
+                        new SourceFile(unit.getSourceFile().getName(), "").simpleName(),
+                        (int) unit.getLineMap().getLineNumber(position));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A generated invariant about roles, domains, routes, constant fields or single copies. It is
+/// guessed from sampled states, and is used only if it is then proved like any claim.
+///
+/// @param path the path of the values that it is about
+/// @param role the role of the host ids at that path, if that is what it states
+public record GuessedInvariant(
+        String name, String path, Optional<Role> role, Function<SymbolicState, Term> condition)
+        implements Property {
+
+    @Override
+    public boolean isStateInvariant() {
+        return true;
+    }
+
+    @Override
+    public Term holdsInitially(SymbolicState initialState) {
+        return holdsIn(initialState);
+    }
+
+    @Override
+    public Term holdsForStep(SymbolicState before, SymbolicState after) {
+        return Failures.ignored(() -> condition.apply(after));
+    }
+
+    /// Returns the roles that these invariants state, by path.
+    public static Map<String, Role> rolesByPath(List<GuessedInvariant> invariants) {
+        var roles = new HashMap<String, Role>();
+        invariants.forEach(
+                invariant -> invariant.role.ifPresent(role -> roles.put(invariant.path, role)));
+        return roles;
+    }
+}

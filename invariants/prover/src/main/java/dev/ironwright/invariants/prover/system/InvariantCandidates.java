@@ -1,0 +1,250 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnknownValues;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.model.Parameter;
+import dev.ironwright.protocols.model.Records;
+
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Lists the invariants that `induct` assumes about types, and that a proof has to establish.
+public final class InvariantCandidates {
+    private final TransitionSystem system;
+    private final List<List<GuessedInvariant>> candidateGroups = new ArrayList<>();
+
+    private InvariantCandidates(TransitionSystem system) {
+        this.system = system;
+    }
+
+    /// Returns groups of alternatives, strongest first. A proof uses one of each group at most.
+    public static List<List<GuessedInvariant>> of(TransitionSystem system) {
+        var candidates = new InvariantCandidates(system);
+        system.layout().roles().forEach(candidates::addForRole);
+        system.sharedClass()
+                .ifPresent(type ->
+                        candidates.addForValues(
+                                type,
+                                StatePaths.ofState(type),
+                                List.of(),
+                                state -> SymbolicCollection.of(state.shared())));
+        system.ghostClass()
+                .ifPresent(type ->
+                        candidates.addForValues(
+                                type,
+                                StatePaths.ofState(type),
+                                List.of(),
+                                state -> SymbolicCollection.of(state.ghost())));
+        system.messageClasses().forEach(candidates::addForMessage);
+        return candidates.candidateGroups;
+    }
+
+    private void addForRole(Role role) {
+        var path = StatePaths.ofState(role.stateClass());
+        addForValues(
+                role.stateClass(),
+                path,
+                List.of(),
+                state -> state.hostsOf(role).map(host -> host.field(1)));
+        var components =
+                role.stateClass().isRecord()
+                        ? Records.components(role.stateClass())
+                        : List.<RecordComponent>of();
+        for (int i = 0; i < components.size(); i++) {
+            int fieldIndex = i;
+            add(
+                    StatePaths.field(path, components.get(i).getName()),
+                    "is constant",
+                    state ->
+                            state.hostsOf(role)
+                                    .allMatch(host ->
+                                            Equality.of(
+                                                    host.field(1).field(fieldIndex),
+                                                    system.initialHostState(
+                                                                    role,
+                                                                    Role.indexOf(host.field(0)))
+                                                            .field(fieldIndex))));
+        }
+    }
+
+    private void addForMessage(Class<?> messageClass) {
+        var path = StatePaths.ofPackets(messageClass);
+        Function<SymbolicState, SymbolicCollection> packets =
+                state -> state.network().packetsOf(messageClass);
+        addForHostIds(
+                StatePaths.field(path, "source"), fieldOf(packets, SymbolicNetwork.SOURCE_FIELD));
+        addForHostIds(
+                StatePaths.field(path, "destination"),
+                fieldOf(packets, SymbolicNetwork.DESTINATION_FIELD));
+        addForValues(
+                messageClass,
+                StatePaths.field(path, "message"),
+                List.of(),
+                fieldOf(packets, SymbolicNetwork.MESSAGE_FIELD));
+        if (system.layout().network().consumes()) {
+            add(
+                    path,
+                    "has one copy",
+                    state ->
+                            packets.apply(state)
+                                    .allMatch(packet ->
+                                            Terms.atMost(
+                                                    state.network().copies().apply(packet),
+                                                    Terms.ONE)));
+        }
+        for (var role : system.layout().roles()) {
+            if (!role.size().equals(Terms.ONE)) {
+                add(
+                        path,
+                        "goes to the next " + role.stateClass().getSimpleName(),
+                        state ->
+                                packets.apply(state)
+                                        .allMatch(packet ->
+                                                Equality.of(
+                                                        packet.field(
+                                                                SymbolicNetwork.DESTINATION_FIELD),
+                                                        role.hostAfter(
+                                                                packet.field(
+                                                                        SymbolicNetwork
+                                                                                .SOURCE_FIELD)))));
+            }
+        }
+    }
+
+    private void addForValues(
+            Type type,
+            String path,
+            List<String> domainNames,
+            Function<SymbolicState, SymbolicCollection> values) {
+        var valueClass = StatePaths.rawClassOf(type);
+        if (valueClass == Optional.class || valueClass == Set.class || valueClass == List.class) {
+            addForValues(
+                    StatePaths.elementTypeOf(type),
+                    StatePaths.element(path),
+                    domainNames,
+                    state -> values.apply(state).flatMap(InvariantCandidates::contentOf));
+        } else if (valueClass == HostId.class) {
+            addForHostIds(path, values);
+        } else if (valueClass.isEnum()) {
+            add(
+                    path,
+                    "is a " + valueClass.getSimpleName(),
+                    state ->
+                            values.apply(state)
+                                    .allMatch(
+                                            SymbolicCollection.constantsOf(valueClass)::contains));
+        } else {
+            addForDomain(path, domainNames, values);
+            var components =
+                    valueClass.isRecord()
+                            ? Records.components(valueClass)
+                            : List.<RecordComponent>of();
+            for (int i = 0; i < components.size(); i++) {
+                var component = components.get(i);
+                var parameter =
+                        new Parameter(
+                                component.getName(),
+                                component.getGenericType(),
+                                Optional.ofNullable(component.getAnnotation(In.class))
+                                        .map(In::value));
+                addForValues(
+                        parameter.type(),
+                        StatePaths.field(path, parameter.name()),
+                        parameter.domainNames(),
+                        fieldOf(values, i));
+            }
+        }
+    }
+
+    private void addForDomain(
+            String path,
+            List<String> domainNames,
+            Function<SymbolicState, SymbolicCollection> values) {
+        // A domain that cannot be translated, or that has another type, only means one guess less.
+        try {
+            var domain = Failures.ignored(() -> system.domains().named(domainNames));
+            if (domain.isPresent()) {
+                Function<SymbolicState, Term> isInDomain =
+                        state ->
+                                values.apply(state)
+                                        .allMatch(value ->
+                                                domain.get()
+                                                        .anyMatch(member ->
+                                                                Equality.of(
+                                                                        widened(member),
+                                                                        widened(value))));
+                Failures.ignored(() -> isInDomain.apply(system.arbitraryState("", Map.of())));
+                add(path, "is in its domain", isInDomain);
+            }
+        } catch (UnsupportedConstructException _) {
+            return;
+        }
+    }
+
+    private static Value widened(Value value) {
+        return value instanceof Value.Scalar scalar && scalar.isInteger()
+                ? new Value.Scalar(scalar.term(), Long.class)
+                : value;
+    }
+
+    private void addForHostIds(String path, Function<SymbolicState, SymbolicCollection> hostIds) {
+        var layout = system.layout();
+        var alternatives = new ArrayList<GuessedInvariant>();
+        for (var role : layout.roles()) {
+            alternatives.add(
+                    new GuessedInvariant(
+                            UnknownValues.readable(path)
+                                    + " is a "
+                                    + role.stateClass().getSimpleName(),
+                            path,
+                            Optional.of(role),
+                            state -> hostIds.apply(state).allMatch(role.hosts()::contains)));
+        }
+        if (layout.roles().size() > 1) {
+            alternatives.add(
+                    new GuessedInvariant(
+                            UnknownValues.readable(path) + " is a host",
+                            path,
+                            Optional.empty(),
+                            state -> hostIds.apply(state).allMatch(layout.hosts()::contains)));
+        }
+        candidateGroups.add(alternatives);
+    }
+
+    private void add(String path, String predicateText, Function<SymbolicState, Term> condition) {
+        candidateGroups.add(
+                List.of(
+                        new GuessedInvariant(
+                                UnknownValues.readable(path) + " " + predicateText,
+                                path,
+                                Optional.empty(),
+                                condition)));
+    }
+
+    private static Function<SymbolicState, SymbolicCollection> fieldOf(
+            Function<SymbolicState, SymbolicCollection> records, int fieldIndex) {
+        return state -> records.apply(state).map(value -> value.field(fieldIndex));
+    }
+
+    private static SymbolicCollection contentOf(Value container) {
+        return container instanceof Value.OptionalValue(var isPresent, var content)
+                ? SymbolicCollection.of(content).filter(_ -> isPresent)
+                : container.elements();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.AggregateAxioms;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.source.Evaluator;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A model's transition system for all values of its bounds, with the assumptions about them.
+///
+/// @param assumptions the conditions that the ranges, the constructor of the bounds and the setup
+///     impose; the model cannot be instantiated with other values
+/// @param hasBoundsChecks whether the constructor of the bounds or the setup rejects some values
+public record SymbolicModel(
+        TransitionSystem system, List<Term> assumptions, boolean hasBoundsChecks) {
+
+    /// Translates a model's setup and actions.
+    ///
+    /// @throws UnsupportedConstructException if they are outside the supported subset
+    public static SymbolicModel of(
+            Evaluator evaluator,
+            Model model,
+            SymbolicBounds bounds,
+            Optional<Network> networkOverride) {
+        return evaluator
+                .sources()
+                .locatedAt(
+                        model.type(),
+                        () -> {
+                            var setup =
+                                    Failures.attemptWithCertainFailures(() ->
+                                            TransitionSystem.layoutOf(
+                                                    evaluator, model, bounds.value()));
+                            var layout =
+                                    networkOverride
+                                            .map(setup.result()::withNetwork)
+                                            .orElse(setup.result());
+                            var assumptions = new ArrayList<>(bounds.assumptions());
+                            assumptions.add(Terms.not(setup.failure()));
+                            layout.roles()
+                                    .forEach(role ->
+                                            assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
+                            var system =
+                                    new TransitionSystem(evaluator, model, bounds.value(), layout);
+                            var symbolicModel =
+                                    new SymbolicModel(
+                                            system,
+                                            List.copyOf(assumptions),
+                                            bounds.hasConstructorChecks()
+                                                    || !setup.failure().isFalse());
+                            Failures.ignored(() -> {
+                                system.findMessageClasses();
+                                return system.anyInitialState(state ->
+                                        system.areEqual(
+                                                state, system.arbitraryState("", Map.of())));
+                            });
+                            return symbolicModel;
+                        });
+    }
+
+    /// Returns the condition that a host's initializer throws.
+    public Term initializationFails() {
+        return Failures.attempt(() ->
+                        system.anyInitialState(state ->
+                                Terms.and(
+                                        Values.map(
+                                                system.layout().roles(),
+                                                role -> state.hostsOf(role).isEmpty()))))
+                .failure();
+    }
+
+    /// Returns the condition that a step throws, or sends a packet to a host that does not exist.
+    public Term stepFails(SymbolicState state, String stepName) {
+        return Failures.attempt(() -> system.anySuccessor(state, stepName, _ -> Terms.TRUE))
+                .failure();
+    }
+
+    /// Returns the hosts of each role, of which quorums are subsets.
+    public List<AggregateAxioms.Universe> universes() {
+        return Values.map(
+                system.layout().roles(),
+                role -> new AggregateAxioms.Universe(role.hosts().tuples(), role.size()));
+    }
+}

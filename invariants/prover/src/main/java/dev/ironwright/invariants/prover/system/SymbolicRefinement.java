@@ -1,0 +1,87 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.source.Evaluator;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.function.Supplier;
+
+/// One instance of a refinement claim, which maps one state to its specification.
+record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
+
+    Value abstractState() {
+        return evaluator.call(claimInstance, Refinement.class, "abstraction");
+    }
+
+    Term mapsToInitialState() {
+        var abstractState = abstractState();
+        return exactly(() ->
+                specification()
+                        .anyInitialState(
+                                initialState -> Equality.of(initialState.shared(), abstractState)));
+    }
+
+    /// Returns the condition that the specification stutters or takes one step. That suffices
+    /// even if the claim allows more steps.
+    Term allowsStepTo(SymbolicRefinement target) {
+        var source = abstractState();
+        var destination = target.abstractState();
+        var allowsOneStep =
+                Terms.less(
+                        Terms.ZERO,
+                        evaluator.call(claimInstance, Refinement.class, "steps").term());
+        return Terms.or(
+                Equality.of(source, destination),
+                Terms.and(
+                        allowsOneStep,
+                        exactly(() -> {
+                            var specification = specification();
+                            return Terms.or(
+                                    Values.map(
+                                            specification.stepNames(),
+                                            stepName ->
+                                                    specification.anySuccessor(
+                                                            SymbolicState.ofSpecification(source),
+                                                            stepName,
+                                                            successor ->
+                                                                    Equality.of(
+                                                                            successor.shared(),
+                                                                            destination))));
+                        })));
+    }
+
+    /// Additional executions are harmless in a protocol, but would weaken a specification.
+    private static Term exactly(Supplier<Term> specificationFormula) {
+        int approximationCount = Translation.approximationCount();
+        var formula = specificationFormula.get();
+        if (Translation.approximationCount() != approximationCount) {
+            throw new UnsupportedConstructException(
+                    "a specification that depends on the order of a collection",
+                    "Make the element a parameter of the action.");
+        }
+        return formula;
+    }
+
+    private TransitionSystem specification() {
+        var specified = evaluator.call(claimInstance, Refinement.class, "specification");
+        var model = Model.of(SymbolicDomains.classOf(specified.field(0)));
+        var layout = TransitionSystem.layoutOf(evaluator, model, specified.field(1));
+        if (!model.limits().isEmpty()
+                || model.claims().stream().anyMatch(claim -> claim.is(Constraint.class))
+                || layout.restrictsInitialStates()
+                || !layout.roles().isEmpty()) {
+            throw new UnsupportedConstructException(
+                    "a specification with constraints or where conditions",
+                    "State them as guards of its actions, or in its list of initial states.");
+        }
+        return new TransitionSystem(evaluator, model, specified.field(1), layout);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.At;
+
+import java.util.function.BiFunction;
+
+/// A global state. A successor is an expression over its predecessor, not a second set of
+/// functions.
+///
+/// @param hostStates the state of a host, by role and index
+/// @param shared the shared variables, or undefined
+/// @param ghost the ghost variables, or undefined
+public record SymbolicState(
+        BiFunction<Role, Term, Value> hostStates,
+        Value shared,
+        Value ghost,
+        SymbolicNetwork network) {
+
+    /// Returns a state of a specification, which has only shared variables.
+    static SymbolicState ofSpecification(Value shared) {
+        return new SymbolicState(
+                (_, _) -> Value.Marker.UNDEFINED,
+                shared,
+                Value.Marker.UNDEFINED,
+                SymbolicNetwork.empty(false));
+    }
+
+    /// Returns the state that is an element of a collection of states.
+    static SymbolicState of(Value element) {
+        return element.payloadAs(SymbolicState.class);
+    }
+
+    /// Returns this state as an element for a collection of states.
+    Value asValue() {
+        return new Value.Opaque(this);
+    }
+
+    /// Returns the `At` of each host in a role.
+    SymbolicCollection hostsOf(Role role) {
+        return role.hosts()
+                .map(id -> Value.composite(At.class, id, hostStates.apply(role, Role.indexOf(id))));
+    }
+
+    SymbolicState withHostState(Role changedRole, Term changedIndex, Value newState) {
+        return new SymbolicState(
+                (role, index) ->
+                        role.stateClass() == changedRole.stateClass()
+                                ? Choices.merge(
+                                        Terms.equal(index, changedIndex),
+                                        newState,
+                                        hostStates.apply(role, index))
+                                : hostStates.apply(role, index),
+                shared,
+                ghost,
+                network);
+    }
+
+    SymbolicState withShared(Value newShared) {
+        return new SymbolicState(hostStates, newShared, ghost, network);
+    }
+
+    SymbolicState withGhost(Value newGhost) {
+        return new SymbolicState(hostStates, shared, newGhost, network);
+    }
+
+    SymbolicState withNetwork(SymbolicNetwork newNetwork) {
+        return new SymbolicState(hostStates, shared, ghost, newNetwork);
+    }
+}

@@ -1,0 +1,444 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.library.ModellingMethods;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.source.Evaluator;
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnknownValues;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.invariants.prover.value.Value.OptionalValue;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.HostSharedAction;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.ReadHosts;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.SharedAction;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The initial states and the steps of a protocol or a specification, for symbolic bounds.
+/// Constraints, step constraints and capacities are ignored, which only adds executions.
+public final class TransitionSystem {
+    /// The name of the step in which a lossy network drops a packet.
+    public static final String PACKET_LOSS = "(packet loss)";
+
+    private final Evaluator evaluator;
+    private final Model model;
+    private final Layout layout;
+    private final SymbolicDomains domains;
+    private final MessageClasses messageClasses;
+
+    TransitionSystem(Evaluator evaluator, Model model, Value bounds, Layout layout) {
+        this.evaluator = evaluator;
+        this.model = model;
+        this.layout = layout;
+        domains = new SymbolicDomains(evaluator, bounds, layout);
+        messageClasses = new MessageClasses(evaluator.sources());
+    }
+
+    /// Evaluates the `setup` method of a model.
+    static Layout layoutOf(Evaluator evaluator, Model model, Value bounds) {
+        if (evaluator.call(Value.composite(model.type()), Protocol.class, "setup", bounds)
+                instanceof Value.Opaque(Layout layout)) {
+            return layout;
+        }
+        throw new UnsupportedConstructException(
+                "a setup whose structure depends on the bounds",
+                "Fix the bounds that select it with --set.");
+    }
+
+    /// Translates all steps, to find the classes of the messages that can be sent.
+    void findMessageClasses() {
+        var state = arbitraryState("", Map.of());
+        messageClasses.findAll(() ->
+                stepNames().forEach(stepName -> anySuccessor(state, stepName, _ -> Terms.TRUE)));
+        requireDistinctNames(messageClasses());
+        var stateClasses = new ArrayList<Class<?>>(Values.map(layout.roles(), Role::stateClass));
+        sharedClass().ifPresent(stateClasses::add);
+        ghostClass().ifPresent(stateClasses::add);
+        requireDistinctNames(stateClasses);
+    }
+
+    /// Functions are named after classes, so two uses of one name would be confused.
+    private static void requireDistinctNames(List<Class<?>> classes) {
+        var names = new HashSet<String>();
+        for (var type : classes) {
+            if (!names.add(type.getSimpleName())) {
+                throw new UnsupportedConstructException(
+                        "two kinds of state or message with the name " + type.getSimpleName(),
+                        "Give each its own record and name.");
+            }
+        }
+    }
+
+    Evaluator evaluator() {
+        return evaluator;
+    }
+
+    SymbolicDomains domains() {
+        return domains;
+    }
+
+    public Layout layout() {
+        return layout;
+    }
+
+    List<Class<?>> messageClasses() {
+        return messageClasses.list();
+    }
+
+    /// Returns the class of the shared variables, if any action uses them.
+    public Optional<Class<?>> sharedClass() {
+        var sharedClasses =
+                model.actions().stream()
+                        .flatMap(action -> action.shared().stream())
+                        .distinct()
+                        .toList();
+        if (sharedClasses.size() > 1) {
+            throw new UnsupportedConstructException(
+                    "actions with different types for the shared variables");
+        }
+        return sharedClasses.stream().findFirst();
+    }
+
+    Optional<Class<?>> ghostClass() {
+        return layout.initialGhost().map(SymbolicDomains::classOf);
+    }
+
+    /// Returns a state about which nothing is known.
+    ///
+    /// @param prefix distinguishes its functions from those of other states
+    /// @param rolesByPath the role of the host ids at each path, where that is an invariant
+    public SymbolicState arbitraryState(String prefix, Map<String, Role> rolesByPath) {
+        var unknowns =
+                new UnknownValues(prefix, rolesByPath, evaluator.sources()::requirePlainRecord);
+        BiFunction<Class<?>, List<Term>, Value> reader =
+                (stateClass, indices) ->
+                        evaluator
+                                .sources()
+                                .locatedAt(
+                                        stateClass,
+                                        () ->
+                                                unknowns.read(
+                                                        stateClass,
+                                                        StatePaths.ofState(stateClass),
+                                                        indices));
+        return new SymbolicState(
+                (role, index) -> reader.apply(role.stateClass(), List.of(index)),
+                sharedClass().map(type -> reader.apply(type, List.of())).orElse(Marker.UNDEFINED),
+                ghostClass().map(type -> reader.apply(type, List.of())).orElse(Marker.UNDEFINED),
+                SymbolicNetwork.arbitrary(layout.network().consumes(), unknowns));
+    }
+
+    /// Returns the condition that some initial state satisfies a condition.
+    public Term anyInitialState(Function<SymbolicState, Term> condition) {
+        return layout.initialShared()
+                .orElseGet(() -> SymbolicCollection.of(Marker.UNDEFINED))
+                .anyMatch(shared ->
+                        condition.apply(
+                                new SymbolicState(
+                                        this::initialHostState,
+                                        shared,
+                                        layout.initialGhost().orElse(Marker.UNDEFINED),
+                                        SymbolicNetwork.empty(layout.network().consumes()))));
+    }
+
+    Value initialHostState(Role role, Term index) {
+        var outcome = role.initializer().call(contextOf(role, role.host(index)));
+        requireOneSilentMove(outcome);
+        return outcome.field(0);
+    }
+
+    private static void requireOneSilentMove(Value outcome) {
+        if (outcome instanceof Value.Choice choice) {
+            requireOneSilentMove(choice.ifTrue());
+            requireOneSilentMove(choice.ifFalse());
+        } else if (!(outcome instanceof Value.Composite)
+                || !outcome.field(1).elements().isEmpty().isTrue()) {
+            throw new UnsupportedConstructException(
+                    "a host initializer that chooses or sends",
+                    "Start in one state, and choose or send in an action.");
+        }
+    }
+
+    private Value contextOf(Role role, Value hostId) {
+        return new Value.Opaque(new Layout.HostContext(layout, role, hostId));
+    }
+
+    /// Returns the distinct packets whose messages have a type.
+    SymbolicCollection packets(SymbolicState state, Class<?> messageType) {
+        return state.network()
+                .distinctPackets(Values.filter(messageClasses(), messageType::isAssignableFrom));
+    }
+
+    SymbolicCollection packetsTo(SymbolicState state, Class<?> messageType, Value hostId) {
+        return packets(state, messageType)
+                .filter(packet ->
+                        Equality.of(packet.field(SymbolicNetwork.DESTINATION_FIELD), hostId));
+    }
+
+    /// Returns the names of the actions, and of the steps of the environment.
+    public List<String> stepNames() {
+        var actionNames = Values.map(model.actions(), ActionType::name);
+        if (Set.copyOf(actionNames).size() < actionNames.size()) {
+            throw new UnsupportedConstructException(
+                    "two actions with the same name", "Rename one of them.");
+        }
+        return layout.network().loses() ? Values.append(actionNames, PACKET_LOSS) : actionNames;
+    }
+
+    /// Returns the condition that the named step leads to a state that satisfies a condition.
+    public Term anySuccessor(
+            SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
+        if (stepName.equals(PACKET_LOSS)) {
+            return packets(state, Message.class)
+                    .anyMatch(packet ->
+                            condition.apply(
+                                    state.withNetwork(
+                                            state.network()
+                                                    .after(packet, SymbolicCollection.EMPTY))));
+        }
+        var type = model.action(stepName).orElseThrow();
+        return evaluator
+                .sources()
+                .locatedAt(
+                        type.record(),
+                        () ->
+                                domains.instancesOf(type.record(), parameterDomains(type))
+                                        .flatMap(action ->
+                                                type.isOfNoHost()
+                                                        ? globalSteps(type, action, state)
+                                                        : hostSteps(type, action, state))
+                                        .anyMatch(successor ->
+                                                condition.apply(SymbolicState.of(successor))));
+    }
+
+    private List<SymbolicCollection> parameterDomains(ActionType type) {
+        if (type.message().isPresent() && type.shared().isPresent()) {
+            throw new UnsupportedConstructException("a receiving action with shared variables");
+        }
+        return Values.map(type.parameters(), domains::of);
+    }
+
+    private SymbolicCollection globalSteps(ActionType type, Value action, SymbolicState state) {
+        var outcome =
+                type.other()
+                        .map(stateClass ->
+                                evaluator.call(
+                                        action,
+                                        ReadHosts.class,
+                                        "step",
+                                        state.shared(),
+                                        Value.composite(
+                                                Hosts.class,
+                                                state.hostsOf(layout.role(stateClass)))))
+                        .orElseGet(() ->
+                                evaluator.call(action, SharedAction.class, "step", state.shared()));
+        return movesOf(outcome, state.shared())
+                .map(move -> {
+                    if (layout.initialGhost().isPresent()
+                            || !move.field(1).elements().isEmpty().isTrue()
+                            || writes(move)) {
+                        throw new UnsupportedConstructException(
+                                "an action without a host that sends, writes, or is observed by"
+                                        + " ghost variables");
+                    }
+                    return state.withShared(move.field(0)).asValue();
+                });
+    }
+
+    private SymbolicCollection hostSteps(ActionType type, Value action, SymbolicState state) {
+        var role = layout.role(type.state());
+        var actionInterface = hostActionInterfaceOf(type);
+        return state.hostsOf(role)
+                .flatMap(host -> {
+                    var hostId = host.field(0);
+                    var hostState = host.field(1);
+                    var context = contextOf(role, hostId);
+                    return inputsOf(type, action, state, hostId)
+                            .flatMap(input -> {
+                                var outcome =
+                                        actionInterface == HostAction.class
+                                                ? evaluator.call(
+                                                        action,
+                                                        actionInterface,
+                                                        "step",
+                                                        hostState,
+                                                        context)
+                                                : evaluator.call(
+                                                        action,
+                                                        actionInterface,
+                                                        "step",
+                                                        hostState,
+                                                        input,
+                                                        context);
+                                var receivedPacket =
+                                        actionInterface == Receive.class ? input : Marker.UNDEFINED;
+                                return movesOf(outcome, hostState)
+                                        .map(move -> {
+                                            var movedState =
+                                                    state.withHostState(
+                                                                    role,
+                                                                    Role.indexOf(hostId),
+                                                                    move.field(0))
+                                                            .withShared(
+                                                                    sharedAfter(type, move, state));
+                                            return communicate(
+                                                            movedState,
+                                                            action,
+                                                            hostId,
+                                                            receivedPacket,
+                                                            move.field(1).elements())
+                                                    .asValue();
+                                        });
+                            });
+                });
+    }
+
+    private static Class<?> hostActionInterfaceOf(ActionType type) {
+        var interfaces =
+                Stream.<Class<?>>of(
+                                HostAction.class,
+                                Receive.class,
+                                ReadInbox.class,
+                                HostSharedAction.class)
+                        .filter(actionInterface -> actionInterface.isAssignableFrom(type.record()))
+                        .toList();
+        if (interfaces.size() != 1 || type.other().isPresent()) {
+            throw new UnsupportedConstructException(
+                    "the kind of the action " + type.name(),
+                    "Let the hosts exchange messages instead.");
+        }
+        return interfaces.getFirst();
+    }
+
+    /// Returns the possible values of the argument that follows the host's state.
+    private SymbolicCollection inputsOf(
+            ActionType type, Value action, SymbolicState state, Value hostId) {
+        if (type.message().isEmpty()) {
+            return SymbolicCollection.of(state.shared());
+        }
+        var packets = packetsTo(state, type.message().get(), hostId);
+        if (Receive.class.isAssignableFrom(type.record())) {
+            return packets;
+        }
+        var readPackets =
+                packets.filter(packet ->
+                        evaluator
+                                .call(
+                                        action,
+                                        ReadInbox.class,
+                                        "reads",
+                                        packet.field(SymbolicNetwork.MESSAGE_FIELD))
+                                .condition());
+        return SymbolicCollection.of(Value.composite(Inbox.class, hostId, readPackets.evaluated()));
+    }
+
+    private static SymbolicCollection movesOf(Value outcome, Value currentState) {
+        return Choices.alternativesOf(outcome)
+                .filter(alternative -> Terms.truth(alternative != Marker.SKIP))
+                .map(alternative ->
+                        alternative == Marker.STAY
+                                ? ModellingMethods.moveTo(currentState)
+                                : alternative);
+    }
+
+    private static boolean writes(Value move) {
+        return !((OptionalValue) move.field(2)).isPresent().isFalse();
+    }
+
+    private static Value sharedAfter(ActionType type, Value move, SymbolicState state) {
+        if (!writes(move)) {
+            return state.shared();
+        }
+        var write = (OptionalValue) move.field(2);
+        if (type.shared().isEmpty()
+                || !ModellingMethods.isInstance(write.content(), type.shared().get()).isTrue()) {
+            throw new UnsupportedConstructException(
+                    "a write of anything but the action's shared variables");
+        }
+        return Choices.merge(write.isPresent(), write.content(), state.shared());
+    }
+
+    /// Applies a host's step to the network and to the ghost variables.
+    private SymbolicState communicate(
+            SymbolicState state,
+            Value action,
+            Value hostId,
+            Value receivedPacket,
+            SymbolicCollection sends) {
+        var sentPackets =
+                sends.map(send ->
+                        Value.composite(Packet.class, hostId, send.field(0), send.field(1)));
+        messageClasses.register(sentPackets);
+        Failures.failIf(Terms.not(sends.allMatch(send -> layout.hosts().contains(send.field(0)))));
+        var received =
+                new OptionalValue(Terms.truth(receivedPacket != Marker.UNDEFINED), receivedPacket);
+        var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);
+        var nextGhost =
+                layout.initialGhost()
+                        .map(initialGhost ->
+                                Choices.branch(
+                                        evaluator
+                                                .call(initialGhost, Ghost.class, "sees", step)
+                                                .condition(),
+                                        () ->
+                                                evaluator.call(
+                                                        state.ghost(), Ghost.class, "after", step),
+                                        state::ghost))
+                        .orElse(Marker.UNDEFINED);
+        return state.withGhost(nextGhost)
+                .withNetwork(state.network().after(receivedPacket, sentPackets));
+    }
+
+    /// Returns the condition that two states are equal, except for the order of packets.
+    public Term areEqual(SymbolicState first, SymbolicState second) {
+        var conditions = new ArrayList<Term>();
+        layout.roles()
+                .forEach(role ->
+                        conditions.add(Equality.of(first.hostsOf(role), second.hostsOf(role))));
+        sharedClass().ifPresent(_ -> conditions.add(Equality.of(first.shared(), second.shared())));
+        ghostClass().ifPresent(_ -> conditions.add(Equality.of(first.ghost(), second.ghost())));
+        for (var messageClass : messageClasses()) {
+            var secondPackets = second.network().packetsOf(messageClass);
+            conditions.add(
+                    Equality.of(
+                            first.network().packetsOf(messageClass).toSet(),
+                            secondPackets.toSet()));
+            if (layout.network().consumes()) {
+                conditions.add(
+                        secondPackets.allMatch(packet ->
+                                Terms.equal(
+                                        first.network().copies().apply(packet),
+                                        second.network().copies().apply(packet))));
+            }
+        }
+        return Terms.and(conditions);
+    }
+}

@@ -1,0 +1,162 @@
+package dev.ironwright.invariants.prover.validation;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Records;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/// Gives the uninterpreted functions of `UnknownValues` the values that they have in a concrete
+/// state.
+record StateEncoder(Interpretation interpretation) {
+
+    /// Receives a collection that is part of a value.
+    @FunctionalInterface
+    private interface CollectionVisitor {
+        void visit(Type elementType, String path, Collection<?> collection);
+    }
+
+    void encodeBounds(Class<?> boundsClass, Map<String, Object> boundValues) {
+        for (var component : Records.components(boundsClass)) {
+            if (component.getType().isRecord()) {
+                encodeBounds(component.getType(), boundValues);
+            } else {
+                encode(
+                        component.getGenericType(),
+                        StatePaths.ofBound(component.getName()),
+                        List.of(),
+                        boundValues.get(component.getName()));
+            }
+        }
+    }
+
+    /// Encodes a state.
+    ///
+    /// @param hasShared whether the translation represents the shared variables
+    void encodeState(String prefix, GlobalState state, boolean hasShared) {
+        state.hosts()
+                .forEach(host ->
+                        encodeRoot(prefix, List.of((long) host.id().index()), host.state()));
+        state.shared()
+                .filter(_ -> hasShared)
+                .ifPresent(shared -> encodeRoot(prefix, List.of(), shared));
+        state.ghost().ifPresent(ghost -> encodeRoot(prefix, List.of(), ghost));
+        for (var packet : state.network()) {
+            var messageClass = packet.message().getClass();
+            var row = new ArrayList<>(rowOf(HostId.class, packet.source()));
+            row.addAll(rowOf(HostId.class, packet.destination()));
+            row.addAll(rowOf(messageClass, packet.message()));
+            interpretation
+                    .tableOf(prefix + StatePaths.ofPackets(messageClass))
+                    .merge(row, 1L, Long::sum);
+        }
+    }
+
+    private void encodeRoot(String prefix, List<Long> indices, Object value) {
+        var valueClass =
+                value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        encode(valueClass, prefix + StatePaths.ofState(valueClass), indices, value);
+    }
+
+    private void encode(Type type, String rootPath, List<Long> indices, @Nullable Object value) {
+        flatten(
+                type,
+                rootPath,
+                value,
+                (path, scalar) -> interpretation.tableOf(path).put(indices, scalar),
+                (elementType, path, collection) -> {
+                    long position = 0;
+                    for (var element : collection) {
+                        if (collection instanceof Set) {
+                            interpretation
+                                    .tableOf(path)
+                                    .put(Values.concat(indices, rowOf(elementType, element)), 1L);
+                        } else {
+                            encode(
+                                    elementType,
+                                    StatePaths.element(path),
+                                    Values.append(indices, position++),
+                                    element);
+                        }
+                    }
+                    interpretation.tableOf(StatePaths.length(path)).put(indices, position);
+                });
+    }
+
+    private static List<Long> rowOf(Type type, Object value) {
+        var row = new ArrayList<Long>();
+        flatten(
+                type,
+                "",
+                value,
+                (_, scalar) -> row.add(scalar),
+                (_, path, _) -> {
+                    throw new IllegalStateException("a row contains the collection " + path);
+                });
+        return row;
+    }
+
+    /// Visits the scalars and collections of a value. Null stands for the content of an empty
+    /// optional, whose scalars are zeros.
+    private static void flatten(
+            Type type,
+            String path,
+            @Nullable Object value,
+            BiConsumer<String, Long> scalarVisitor,
+            CollectionVisitor collectionVisitor) {
+        var valueClass = StatePaths.rawClassOf(type);
+        if (valueClass == Optional.class) {
+            var content = value instanceof Optional<?> optional ? optional.orElse(null) : null;
+            scalarVisitor.accept(StatePaths.presence(path), content == null ? 0L : 1L);
+            flatten(
+                    StatePaths.elementTypeOf(type),
+                    StatePaths.element(path),
+                    content,
+                    scalarVisitor,
+                    collectionVisitor);
+        } else if (Collection.class.isAssignableFrom(valueClass)) {
+            collectionVisitor.visit(
+                    StatePaths.elementTypeOf(type),
+                    path,
+                    value == null ? List.of() : (Collection<?>) value);
+        } else if (valueClass.isRecord()) {
+            for (var component : Records.components(valueClass)) {
+                var fieldValue = value == null ? null : Records.get(component, value);
+                flatten(
+                        component.getGenericType(),
+                        StatePaths.field(path, component.getName()),
+                        fieldValue,
+                        scalarVisitor,
+                        collectionVisitor);
+            }
+        } else {
+            scalarVisitor.accept(path, scalarOf(value));
+        }
+    }
+
+    private static long scalarOf(@Nullable Object value) {
+        return switch (value) {
+            case null -> 0;
+            case Boolean flag -> flag ? 1 : 0;
+            case Number number -> number.longValue();
+            case Enum<?> constant -> constant.ordinal();
+            case String text -> Translation.idOf(text);
+            default ->
+                    throw new IllegalStateException(
+                            "cannot encode a " + value.getClass().getName());
+        };
+    }
+}

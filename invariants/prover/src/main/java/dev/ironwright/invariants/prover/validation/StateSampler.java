@@ -1,0 +1,253 @@
+package dev.ironwright.invariants.prover.validation;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.StateVectorCodec;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.AssumedBound;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Capacity;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Runs the compiled model at fixed bounds, through the explorer's own transition tables.
+///
+/// The instance is relaxed as the translation relaxes it: it has no constraints, capacities or
+/// `where` conditions, and its network has no order.
+final class StateSampler {
+    private static final Set<Mistake.Kind> STEP_FAILURES =
+            Set.of(Mistake.Kind.STEP_THREW, Mistake.Kind.NO_SUCH_HOST);
+
+    /// A step, whose resulting state is decoded on demand.
+    record Transition(Step step, Supplier<GlobalState> successor) {
+
+        String stepName() {
+            return switch (step) {
+                case Step.Taken taken -> taken.action().getClass().getSimpleName();
+                case Step.Shared shared -> shared.action().getClass().getSimpleName();
+                case Step.Drop _ -> TransitionSystem.PACKET_LOSS;
+                case Step.Environmental _ ->
+                        throw new IllegalStateException("the translation lacks the step " + step);
+            };
+        }
+    }
+
+    /// Thrown where a step or a claim overflows, which a proof does not cover.
+    static final class OverflowException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private final Instance instance;
+    private final Tables tables;
+    private final StateVectorCodec codec;
+    private final Row[] rows;
+    private final Map<String, StateClaims> evaluatorsByClaim = new HashMap<>();
+    private final Random random = new Random(1);
+    private final List<GlobalState> initialStates;
+    private final List<GlobalState> reachedStates = new ArrayList<>();
+
+    StateSampler(Instance declaredInstance, int walkCount, int walkLength) {
+        instance = relax(declaredInstance);
+        tables = new Tables(withClaims(List.of()));
+        codec = new StateVectorCodec(tables);
+        rows = new Row[tables.rowsAtMost()];
+        initialStates = Values.map(tables.initial(), codec::decode);
+        for (int i = 0; i < walkCount; i++) {
+            walk(walkLength);
+        }
+    }
+
+    private static Instance relax(Instance instance) {
+        var setup = instance.setup();
+        var network =
+                switch (setup.network()) {
+                    case ORDERED -> Network.UNORDERED;
+                    case ORDERED_LOSSY -> Network.UNORDERED_LOSSY;
+                    case UNORDERED, UNORDERED_LOSSY, UNORDERED_DUPLICATING -> setup.network();
+                };
+        var assumptions =
+                Values.filter(
+                        setup.assumptions(),
+                        assumption ->
+                                !(assumption instanceof Capacity
+                                        || assumption instanceof Setup.PairAgreement
+                                        || assumption instanceof Setup.Symmetry
+                                        || assumption instanceof AssumedBound));
+        var relaxedSetup =
+                new Setup(
+                        setup.roles(),
+                        network,
+                        setup.shared(),
+                        setup.ghost(),
+                        List.of(),
+                        assumptions);
+        return new Instance(
+                instance.model(),
+                instance.bounds(),
+                relaxedSetup,
+                instance.hosts(),
+                instance.actions(),
+                instance.domains());
+    }
+
+    private Instance withClaims(List<ClaimType> claims) {
+        var model = instance.model();
+        var reducedModel =
+                new Model(
+                        model.type(),
+                        model.bounds(),
+                        model.actions(),
+                        claims,
+                        List.of(),
+                        List.of(),
+                        model.protocol());
+        return new Instance(
+                reducedModel,
+                instance.bounds(),
+                instance.setup(),
+                instance.hosts(),
+                instance.actions(),
+                instance.domains());
+    }
+
+    /// Chooses each action with equal probability, so that rare ones are taken too.
+    private void walk(int length) {
+        var state = choose(initialStates);
+        for (int i = 0; i < length; i++) {
+            Translation.checkDeadline();
+            reachedStates.add(state);
+            Optional<GlobalState> nextState;
+            try {
+                nextState = changedSuccessorOf(state);
+            } catch (OverflowException _) {
+                return;
+            }
+            if (nextState.isEmpty()) {
+                return;
+            }
+            state = nextState.get();
+        }
+    }
+
+    private Optional<GlobalState> changedSuccessorOf(GlobalState state) {
+        var stateVector = codec.encode(state);
+        var transitionsByName = new TreeMap<String, List<Transition>>();
+        transitionsFrom(stateVector, false)
+                .orElse(List.of())
+                .forEach(transition ->
+                        transitionsByName
+                                .computeIfAbsent(transition.stepName(), _ -> new ArrayList<>())
+                                .add(transition));
+        return transitionsByName.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        choose(choose(List.copyOf(transitionsByName.values()))).successor.get());
+    }
+
+    <T> T choose(List<T> candidates) {
+        return candidates.get(random.nextInt(candidates.size()));
+    }
+
+    List<GlobalState> reachedStates() {
+        return reachedStates;
+    }
+
+    /// Combines parts of reached states, so that claims are also false and steps also throw.
+    GlobalState mixedState() {
+        var baseState = choose(reachedStates);
+        Supplier<GlobalState> source =
+                () -> random.nextInt(3) == 0 ? choose(reachedStates) : baseState;
+        var packets = Stream.concat(baseState.network().stream(), source.get().network().stream());
+        return new GlobalState(
+                IntStream.range(0, baseState.hosts().size())
+                        .<At<?>>mapToObj(i -> source.get().hosts().get(i))
+                        .toList(),
+                (instance.setup().network().consumes() ? packets : packets.distinct())
+                        .filter(_ -> random.nextInt(5) > 0)
+                        .toList(),
+                source.get().shared(),
+                source.get().ghost());
+    }
+
+    /// Returns all transitions from a state, or empty if a step fails.
+    Optional<List<Transition>> transitionsFrom(GlobalState state) {
+        return transitionsFrom(codec.encode(state), true);
+    }
+
+    private Optional<List<Transition>> transitionsFrom(
+            int[] stateVector, boolean includesSelfLoops) {
+        var transitions = new ArrayList<Transition>();
+        try {
+            int rowCount = tables.rowsOf(stateVector, rows);
+            for (var row : Arrays.copyOf(rows, rowCount)) {
+                for (int i = 0; i < row.size(); i++) {
+                    var arrival = new Arrival(tables.width());
+                    tables.apply(stateVector, row, i, arrival);
+                    if (includesSelfLoops || !Arrays.equals(arrival.state(), stateVector)) {
+                        transitions.add(
+                                new Transition(
+                                        row.event(i).step(),
+                                        Suppliers.memoize(() -> codec.decode(arrival.state()))));
+                    }
+                }
+            }
+        } catch (MistakeException e) {
+            rejectOverflow(e);
+            if (!STEP_FAILURES.contains(e.mistake().kind())) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+        return Optional.of(transitions);
+    }
+
+    private static void rejectOverflow(MistakeException exception) {
+        if (exception.mistake().what().contains("ArithmeticException")
+                && exception.mistake().what().contains("overflow")) {
+            throw new OverflowException();
+        }
+    }
+
+    /// Returns whether a claim holds at the end of a trace. A claim that throws does not hold.
+    boolean satisfies(ClaimType claim, Trace trace) {
+        if (!instance.model().claims().contains(claim)) {
+            return true; // The bounds disable it.
+        }
+        var evaluator =
+                evaluatorsByClaim.computeIfAbsent(
+                        claim.name(), _ -> new StateClaims(withClaims(List.of(claim))));
+        try {
+            return evaluator.violations(trace).isEmpty();
+        } catch (MistakeException e) {
+            rejectOverflow(e);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,304 @@
+package dev.ironwright.invariants.prover.validation;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.prover.logic.AggregateAxioms;
+import dev.ironwright.invariants.prover.logic.Aggregates;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.SmtLib;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.system.SymbolicModel;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.validation.Samples.SampledSize;
+import dev.ironwright.invariants.prover.validation.StateSampler.Transition;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.Values;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Evaluates the formulas of a proof in sampled states, without a solver, and compares them with
+/// the compiled model: assumptions, initial states, claims, enabledness, successors, exceptions and
+/// whole obligations. Also evaluates the axioms about sizes on real sets.
+public final class TranslationValidator {
+    private static final int SMALL_SAMPLE_COUNT = 24;
+    private static final int LARGE_SAMPLE_COUNT = 6;
+    private static final int AXIOM_CHECK_INTERVAL = 8;
+
+    /// The most successors of one action for which a whole obligation is compared.
+    private static final int MAX_OBLIGATION_SUCCESSORS = 30;
+
+    private final SymbolicModel model;
+    private final TransitionSystem system;
+    private final List<SymbolicClaim> claims;
+    private final Samples samples;
+    private final SymbolicState current;
+    private final SymbolicState next;
+    private final Aggregates aggregates = new Aggregates();
+    private final Map<String, Formula> formulasByName = new LinkedHashMap<>();
+    private int comparisonCount;
+
+    /// A translated formula.
+    ///
+    /// @param isApproximate whether it ignores an order that Java observes
+    private record Formula(Term term, boolean isApproximate) {}
+
+    /// Creates a validator.
+    ///
+    /// @param rolesByPath the roles of host ids, which must be true of all reached states
+    public TranslationValidator(
+            SymbolicModel model,
+            List<SymbolicClaim> claims,
+            Samples samples,
+            Map<String, Role> rolesByPath) {
+        this.model = model;
+        this.claims = claims;
+        this.samples = samples;
+        system = model.system();
+        current = system.arbitraryState("", rolesByPath);
+        next = system.arbitraryState(Samples.SUCCESSOR_PREFIX, Map.of());
+    }
+
+    /// Returns the number of comparisons.
+    ///
+    /// @throws IllegalStateException if a formula disagrees with the compiled model
+    public int validate() {
+        for (var size : samples.sampledSizes()) {
+            var sampler = size.sampler();
+            var initialState = sampler.reachedStates().getFirst();
+            new Comparison(size, initialState, initialState).compareInitialState();
+            for (int i = 0; i < (size.isLarge() ? LARGE_SAMPLE_COUNT : SMALL_SAMPLE_COUNT); i++) {
+                var state = i == 0 ? initialState : sampler.mixedState();
+                var comparison = new Comparison(size, state, state);
+                try {
+                    comparison.compareClaims();
+                    comparison.compareSteps();
+                } catch (StateSampler.OverflowException _) {
+                    continue;
+                }
+                if (!size.isLarge() && i % AXIOM_CHECK_INTERVAL == AXIOM_CHECK_INTERVAL - 1) {
+                    comparison.checkAxioms();
+                }
+            }
+        }
+        return comparisonCount;
+    }
+
+    /// Translates a formula once. Sets alternate between those of goals and of premises.
+    private Formula formula(String name, Supplier<Term> translation) {
+        var formula = formulasByName.get(name);
+        if (formula == null) {
+            int approximationCount = Translation.approximationCount();
+            var term =
+                    aggregates.eliminate(
+                            Failures.attempt(translation).result(), formulasByName.size() % 2 == 0);
+            formula = new Formula(term, Translation.approximationCount() != approximationCount);
+            formulasByName.put(name, formula);
+        }
+        return formula;
+    }
+
+    /// The comparisons for concrete values of the current and the next state.
+    private final class Comparison {
+        private final SampledSize size;
+        private final GlobalState state;
+        private final GlobalState nextState;
+        private final Interpretation interpretation;
+
+        Comparison(SampledSize size, GlobalState state, GlobalState nextState) {
+            this.size = size;
+            this.state = state;
+            this.nextState = nextState;
+            interpretation =
+                    samples.interpret(
+                            size,
+                            aggregates,
+                            Map.of("", state, Samples.SUCCESSOR_PREFIX, nextState));
+        }
+
+        /// The first comparison also shows that the assumptions are satisfiable.
+        void compareInitialState() {
+            requireTrue("the assumptions hold", () -> Terms.and(model.assumptions()));
+            requireTrue(
+                    "the state is initial",
+                    () ->
+                            system.anyInitialState(
+                                    initialState -> system.areEqual(initialState, current)));
+            for (var claim : claims) {
+                if (claim.type().is(Refinement.class)) {
+                    compareClaim(
+                            claim.name() + " holds initially",
+                            claim,
+                            new Trace(state, List.of()),
+                            () -> claim.holdsInitially(current));
+                }
+            }
+        }
+
+        void compareClaims() {
+            for (var claim : claims) {
+                if (claim.isStateInvariant()) {
+                    compareClaim(
+                            claim.name() + " holds",
+                            claim,
+                            new Trace(state, List.of()),
+                            () -> claim.holdsIn(current));
+                }
+            }
+        }
+
+        private void compareClaim(
+                String name, SymbolicClaim claim, Trace trace, Supplier<Term> translation) {
+            compare(name, size.sampler().satisfies(claim.type(), trace), false, translation);
+        }
+
+        void compareSteps() {
+            var transitions = size.sampler().transitionsFrom(state);
+            if (transitions.isEmpty()) {
+                requireTrue(
+                        "a step fails",
+                        () ->
+                                Terms.or(
+                                        Values.map(
+                                                system.stepNames(),
+                                                stepName -> model.stepFails(current, stepName))));
+                return;
+            }
+            for (var stepName : system.stepNames()) {
+                var stepTransitions =
+                        Values.filter(
+                                transitions.get(),
+                                transition -> transition.stepName().equals(stepName));
+                compare(
+                        stepName + " is enabled",
+                        !stepTransitions.isEmpty(),
+                        true,
+                        () -> system.anySuccessor(current, stepName, _ -> Terms.TRUE));
+                if (!stepTransitions.isEmpty()) {
+                    var transition = size.sampler().choose(stepTransitions);
+                    new Comparison(size, state, transition.successor().get())
+                            .compareTransition(transition);
+                }
+                if (!stepTransitions.isEmpty()
+                        && stepTransitions.size() <= MAX_OBLIGATION_SUCCESSORS) {
+                    compareObligation(stepName, stepTransitions, size.sampler().choose(claims));
+                }
+            }
+        }
+
+        private void compareTransition(Transition transition) {
+            var stepName = transition.stepName();
+            requireTrue(
+                    stepName + " leads to the next state",
+                    () ->
+                            system.anySuccessor(
+                                    current,
+                                    stepName,
+                                    successor -> system.areEqual(successor, next)));
+            for (var claim : claims) {
+                if (!claim.isStateInvariant()) {
+                    compareClaim(
+                            claim.name() + " allows the step",
+                            claim,
+                            traceOf(transition),
+                            () -> claim.holdsForStep(current, next));
+                }
+            }
+        }
+
+        private void compareObligation(
+                String stepName, List<Transition> transitions, SymbolicClaim claim) {
+            boolean isViolated =
+                    transitions.stream()
+                            .anyMatch(transition ->
+                                    !size.sampler().satisfies(claim.type(), traceOf(transition)));
+            compare(
+                    stepName + " violates " + claim.name(),
+                    isViolated,
+                    true,
+                    () ->
+                            system.anySuccessor(
+                                    current,
+                                    stepName,
+                                    successor ->
+                                            Terms.not(claim.holdsForStep(current, successor))));
+        }
+
+        private Trace traceOf(Transition transition) {
+            return new Trace(
+                    state,
+                    List.of(new Trace.Transition(transition.step(), transition.successor().get())));
+        }
+
+        void checkAxioms() {
+            var formulas = formulasByName.values().stream().map(Formula::term).toList();
+            for (var axiom :
+                    AggregateAxioms.of(
+                            aggregates,
+                            formulas,
+                            model.universes(),
+                            AggregateAxioms.Selection.ALL)) {
+                if (!evaluate(axiom)) {
+                    throw mismatch("the axiom " + SmtLib.canonicalText(axiom), true);
+                }
+            }
+        }
+
+        private void requireTrue(String name, Supplier<Term> translation) {
+            compare(name, true, true, translation);
+        }
+
+        /// Compares a formula with the compiled model. It may differ only by having the value that
+        /// makes a proof harder, and only for a known reason: it ignores an order, or it counts an
+        /// exception that Java avoids by stopping early.
+        private void compare(
+                String name,
+                boolean javaValue,
+                boolean conservativeValue,
+                Supplier<Term> translation) {
+            var formula = formula(name, translation);
+            if (evaluate(formula.term) == javaValue) {
+                return;
+            }
+            boolean isKnownImprecision =
+                    javaValue != conservativeValue
+                            && (formula.isApproximate
+                                    || evaluate(
+                                                    formula(
+                                                                    name + ", ignoring exceptions",
+                                                                    () ->
+                                                                            Failures.ignored(
+                                                                                    translation))
+                                                            .term)
+                                            == javaValue);
+            if (!isKnownImprecision) {
+                throw mismatch("\"" + name + "\"", javaValue);
+            }
+        }
+
+        private boolean evaluate(Term formula) {
+            Translation.checkDeadline();
+            comparisonCount++;
+            return interpretation.satisfies(formula);
+        }
+
+        private IllegalStateException mismatch(String subject, boolean javaValue) {
+            return new IllegalStateException(
+                    "the translation disagrees with the compiled model, so nothing is proved: %s should be %s for %s in %s%s"
+                            .formatted(
+                                    subject,
+                                    javaValue,
+                                    size.size().description(),
+                                    state,
+                                    state.equals(nextState) ? "" : ", followed by " + nextState));
+        }
+    }
+}

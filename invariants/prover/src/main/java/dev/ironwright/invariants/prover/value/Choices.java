@@ -1,0 +1,118 @@
+package dev.ironwright.invariants.prover.value;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Value.AnyOf;
+import dev.ironwright.invariants.prover.value.Value.Choice;
+import dev.ironwright.invariants.prover.value.Value.Composite;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.invariants.prover.value.Value.OptionalValue;
+import dev.ironwright.invariants.prover.value.Value.Scalar;
+import dev.ironwright.protocols.Outcome;
+
+import java.util.HashSet;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// Combines the values of several paths into one, and splits such values again.
+public final class Choices {
+    private Choices() {}
+
+    /// Evaluates `condition ? ifTrue : ifFalse`.
+    public static Value branch(Term condition, Supplier<Value> ifTrue, Supplier<Value> ifFalse) {
+        return merge(
+                condition,
+                Failures.guarded(condition, Marker.UNDEFINED, ifTrue),
+                Failures.guarded(Terms.not(condition), Marker.UNDEFINED, ifFalse));
+    }
+
+    /// Returns the value that is `first` if the condition holds, and otherwise `second`. Values of
+    /// the same structure are merged scalar by scalar.
+    public static Value merge(Term condition, Value first, Value second) {
+        if (condition.isTrue() || second == Marker.UNDEFINED || first.equals(second)) {
+            return first;
+        }
+        if (condition.isFalse() || first == Marker.UNDEFINED) {
+            return second;
+        }
+        return switch (first) {
+            case Scalar(var term, var type)
+                    when second instanceof Scalar scalar && scalar.type() == type ->
+                    new Scalar(Terms.conditional(condition, term, scalar.term()), type);
+            case OptionalValue(var isPresent, var content)
+                    when second instanceof OptionalValue optional ->
+                    new OptionalValue(
+                            Terms.conditional(condition, isPresent, optional.isPresent()),
+                            merge(condition, content, optional.content()));
+            case SymbolicCollection elements
+                    when second instanceof SymbolicCollection collection
+                            && collection.isSet() == elements.isSet() ->
+                    SymbolicCollection.merge(condition, elements, collection);
+            // Moves stay apart, which gives the solver one simple case for each.
+            case Composite(var type, var fields)
+                    when second instanceof Composite composite
+                            && composite.type() == type
+                            && type != Outcome.Move.class ->
+                    new Composite(
+                            type,
+                            IntStream.range(0, fields.size())
+                                    .mapToObj(i ->
+                                            merge(
+                                                    condition,
+                                                    fields.get(i),
+                                                    composite.fields().get(i)))
+                                    .toList());
+            default -> new Choice(condition, first, second);
+        };
+    }
+
+    /// Applies an operation to each value that this one can be.
+    public static Value mapAlternatives(Value value, UnaryOperator<Value> operation) {
+        return switch (value) {
+            case Choice(var condition, var ifTrue, var ifFalse) ->
+                    branch(
+                            condition,
+                            () -> mapAlternatives(ifTrue, operation),
+                            () -> mapAlternatives(ifFalse, operation));
+            case AnyOf(var candidates) ->
+                    anyElementOf(
+                            candidates.flatMap(candidate ->
+                                    alternativesOf(mapAlternatives(candidate, operation))));
+            default -> value == Marker.UNDEFINED ? value : operation.apply(value);
+        };
+    }
+
+    /// Returns the values that this one can be.
+    public static SymbolicCollection alternativesOf(Value value) {
+        return switch (value) {
+            case Choice(var condition, var ifTrue, var ifFalse) ->
+                    SymbolicCollection.merge(
+                            condition, alternativesOf(ifTrue), alternativesOf(ifFalse));
+            case AnyOf(var candidates) -> candidates;
+            default ->
+                    value == Marker.UNDEFINED
+                            ? SymbolicCollection.EMPTY
+                            : SymbolicCollection.of(value);
+        };
+    }
+
+    /// Over-approximates the first element of a collection, whose order may be unknown.
+    public static Value anyElementOf(SymbolicCollection collection) {
+        var candidates = collection.flatMap(Choices::alternativesOf);
+        var distinctCandidates = new HashSet<Value>();
+        candidates.forEachSymbolicElement(distinctCandidates::add);
+        if (distinctCandidates.isEmpty()) {
+            return Marker.UNDEFINED;
+        }
+        var firstCandidate = distinctCandidates.iterator().next();
+        boolean isConstant =
+                firstCandidate instanceof Marker
+                        || firstCandidate instanceof Scalar scalar && scalar.term().isLiteral();
+        if (isConstant && distinctCandidates.size() == 1) {
+            return firstCandidate;
+        }
+        Translation.noteApproximation();
+        return new AnyOf(candidates);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.ironwright.invariants.prover.value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The state that all symbolic evaluation of one proof shares. It is bound to the current thread,
+/// because collections evaluate their elements lazily.
+public final class Translation {
+    private static final ScopedValue<Translation> CURRENT = ScopedValue.newInstance();
+
+    private final List<String> strings = new ArrayList<>();
+    private final Failures failures = new Failures();
+    private final Runnable deadlineCheck;
+    private int approximationCount;
+
+    private Translation(Runnable deadlineCheck) {
+        this.deadlineCheck = deadlineCheck;
+    }
+
+    /// Runs a task that evaluates symbolic values.
+    ///
+    /// @param deadlineCheck is called often, and throws to abort the task
+    public static <T> T run(Runnable deadlineCheck, Supplier<T> task) {
+        return ScopedValue.where(CURRENT, new Translation(deadlineCheck)).call(task::get);
+    }
+
+    public static void checkDeadline() {
+        CURRENT.get().deadlineCheck.run();
+    }
+
+    static Failures failures() {
+        return CURRENT.get().failures;
+    }
+
+    /// Returns the number that represents a string.
+    public static long idOf(String text) {
+        var knownStrings = CURRENT.get().strings;
+        if (!knownStrings.contains(text)) {
+            knownStrings.add(text);
+        }
+        return knownStrings.indexOf(text);
+    }
+
+    /// Returns the string that a number represents, if any.
+    public static Optional<String> stringOf(long id) {
+        var knownStrings = CURRENT.get().strings;
+        return 0 <= id && id < knownStrings.size()
+                ? Optional.of(knownStrings.get((int) id))
+                : Optional.empty();
+    }
+
+    /// Records that "some element" has been substituted for one that Java determines by order.
+    static void noteApproximation() {
+        CURRENT.get().approximationCount++;
+    }
+
+    /// Returns a count that changes whenever an evaluation admits results that Java may not have.
+    public static int approximationCount() {
+        return CURRENT.get().approximationCount;
+    }
+}
