@@ -1,9 +1,10 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A writer numbers its letters, and a reader records them in the order of arrival.
 public final class Letters implements Protocol<Letters.Bounds> {
@@ -23,7 +24,8 @@ public final class Letters implements Protocol<Letters.Bounds> {
         return new Setup()
                 .hosts(Writer.class, 1, _ -> Outcome.to(new Writer(0)))
                 .hosts(Reader.class, 1, _ -> Outcome.to(new Reader(List.of())))
-                .over(Network.UNORDERED_DUPLICATING);
+                .over(Network.UNORDERED_DUPLICATING)
+                .mayStop();
     }
 
     record Write(Bounds bounds) implements HostAction<Writer> {
@@ -39,10 +41,7 @@ public final class Letters implements Protocol<Letters.Bounds> {
         @Override
         public Outcome<Reader> step(Reader self, Packet<Letter> in, Local at) {
             if (self.read().size() == bounds.letters()) return skip("has read enough letters");
-            return to(
-                    new Reader(
-                            Stream.concat(self.read().stream(), Stream.of(in.message().number()))
-                                    .toList()));
+            return to(new Reader(append(self.read(), in.message().number())));
         }
     }
 
@@ -71,13 +70,6 @@ public final class Letters implements Protocol<Letters.Bounds> {
             var read = reader.state().read();
             return IntStream.range(0, read.size())
                     .allMatch(index -> read.subList(0, index + 1).contains(index + 1));
-        }
-    }
-
-    record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

@@ -1,6 +1,7 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public final class Theatre implements Protocol<Theatre.Bounds>, Claims {
             @Default("2") @Range(min = 1, max = 3) int asks) {
 
         List<Integer> numbers() {
-            return IntStream.range(0, seats).boxed().toList();
+            return range(0, seats - 1);
         }
     }
 
@@ -57,7 +58,8 @@ public final class Theatre implements Protocol<Theatre.Bounds>, Claims {
                         Guest.class,
                         bounds.guests(),
                         _ -> Outcome.to(new Guest(0, false, Optional.empty())))
-                .over(Network.UNORDERED);
+                .over(Network.UNORDERED)
+                .mayStop();
     }
 
     record AskForSeat(@In("numbers") int seat) implements HostAction<Guest> {
@@ -110,9 +112,7 @@ public final class Theatre implements Protocol<Theatre.Bounds>, Claims {
     }
 
     private static Office with(Office office, int seat, Optional<HostId> guest) {
-        var sold = new ArrayList<>(office.sold());
-        sold.set(seat, guest);
-        return new Office(List.copyOf(sold));
+        return new Office(replace(office.sold(), seat, guest));
     }
 
     /// Limits the requests per guest, which keeps the search finite.
@@ -121,13 +121,6 @@ public final class Theatre implements Protocol<Theatre.Bounds>, Claims {
         @Override
         public boolean holds() {
             return guest.before().asked() < bounds.asks();
-        }
-    }
-
-    record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

@@ -1,9 +1,10 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Single-decree Paxos: hosts agree on one value over an unreliable network.
@@ -44,14 +45,15 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
 
     /// @param wish the value that it proposes if no acceptor reports a vote
     /// @param promises the promises that it has received
-    public record Proposer(int ballot, Colour wish, Set<Answer> promises, boolean proposed) {}
+    public record Proposer(int ballot, Colour wish, Set<Answer> promises, boolean proposed)
+            implements Copyable<Proposer> {}
 
     /// A received promise: its sender, and the sender's last vote.
     public record Answer(HostId acceptor, Optional<Vote> last) {}
 
     /// @param promised the highest ballot that it has promised, initially 0
     /// @param last its most recent vote
-    public record Acceptor(int promised, Optional<Vote> last) {}
+    public record Acceptor(int promised, Optional<Vote> last) implements Copyable<Acceptor> {}
 
     /// @param heard the votes that it has received
     public record Learner(Set<Cast> heard, Optional<Colour> learned) {}
@@ -82,7 +84,9 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
                 .hosts(Learner.class, 1, _ -> Outcome.to(new Learner(Set.of(), Optional.empty())))
                 .over(Network.UNORDERED_DUPLICATING)
                 .symmetric(Acceptor.class)
-                .roundRobin();
+                .roundRobin()
+                // Proposers do not retry. LastBallotSucceeds checks how executions end.
+                .mayStop();
     }
 
     private static Outcome<Proposer> prepared(Local at) {
@@ -103,8 +107,7 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
             var answer = new Answer(in.source(), in.message().last());
             if (self.proposed()) return skip("has already proposed");
             if (self.promises().contains(answer)) return skip("already has this promise");
-            var all = plus(self.promises(), answer);
-            return to(new Proposer(self.ballot(), self.wish(), all, false));
+            return to(self.with(Proposer::promises, plus(self.promises(), answer)));
         }
     }
 
@@ -119,10 +122,6 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
             var all = plus(self.heard(), cast);
             return to(new Learner(all, Rules.chosen(all, at.hosts(Acceptor.class).size())));
         }
-    }
-
-    private static <T> Set<T> plus(Set<T> all, T one) {
-        return Stream.concat(all.stream(), Stream.of(one)).collect(Collectors.toUnmodifiableSet());
     }
 
     /// A solution may answer a duplicate Prepare after voting in its ballot. The proposer has
@@ -237,14 +236,6 @@ public final class PaxosLab implements Protocol<PaxosLab.Bounds>, Rules, GradedC
         public boolean holds() {
             int voters = votes.sources(m -> m.vote().ballot() == bounds.ballots()).size();
             return voters * 2 > bounds.acceptors() && learner.state().learned().isPresent();
-        }
-    }
-
-    /// Proposers do not retry, so executions end. LastBallotSucceeds checks how they end.
-    public record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

@@ -26,7 +26,7 @@ public interface Rules {
         public Outcome<PaxosLab.Proposer> step(PaxosLab.Proposer self, Local at) {
             if (self.proposed()) return skip("has already proposed");
             // Gap 2. How many promises does it need, and which value must it propose?
-            //     return to(new PaxosLab.Proposer(self.ballot(), self.wish(), …, true))
+            //     return to(self.with(PaxosLab.Proposer::proposed, true))
             //             .broadcast(at.hosts(PaxosLab.Acceptor.class), new PaxosLab.Propose(…));
             return skip("gap 2 is open");
         }

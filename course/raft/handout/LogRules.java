@@ -35,7 +35,7 @@ public interface LogRules {
             if (!self.leads()) return skip("is not the leader");
             // Gap 3. in.messages() contains every Same ever sent to this server. Which of them
             // count? Is it safe to commit every entry that two servers store?
-            //     return to(new RaftLab.Server(self.term(), true, self.log(), …));
+            //     return to(self.with(RaftLab.Server::committed, …));
             return skip("gap 3 is open");
         }
     }

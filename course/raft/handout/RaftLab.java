@@ -1,6 +1,7 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// Three servers replicate a log, as in Raft. A new leader may overwrite entries of older terms, but
@@ -46,7 +47,8 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
     /// @param leads whether it is the leader of that term
     /// @param log the term of each entry
     /// @param committed the log prefix that it has committed as a leader; a commit cannot be undone
-    public record Server(int term, boolean leads, List<Integer> log, List<Integer> committed) {
+    public record Server(int term, boolean leads, List<Integer> log, List<Integer> committed)
+            implements Copyable<Server> {
         public Server {
             log = List.copyOf(log);
             committed = List.copyOf(committed);
@@ -82,7 +84,9 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
                         SERVERS,
                         at -> bounds.lateStart() ? inTermFour(at) : inTermOne(at))
                 .over(Network.UNORDERED_DUPLICATING)
-                .roundRobin();
+                .roundRobin()
+                // The bounds end every execution. The liveness claims check how it ends.
+                .mayStop();
     }
 
     /// All logs are empty, and server0 is the leader.
@@ -125,7 +129,7 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
             if (self.leads()) return skip("is already the leader");
             if (in.sources(vote -> vote.term() == self.term()).isEmpty())
                 return skip("has no vote but its own");
-            return to(new Server(self.term(), true, self.log(), self.committed()))
+            return to(self.with(Server::leads, true))
                     .broadcast(at.peers(), new Append(self.term(), self.log()));
         }
     }
@@ -136,9 +140,8 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
         public Outcome<Server> step(Server self, Local at) {
             if (!self.leads()) return skip("is not the leader");
             if (self.log().size() == bounds.entries()) return skip("the log is full");
-            var log = new ArrayList<>(self.log());
-            log.add(self.term());
-            return to(new Server(self.term(), true, log, self.committed()))
+            var log = append(self.log(), self.term());
+            return to(self.with(Server::log, log))
                     .broadcast(at.peers(), new Append(self.term(), log));
         }
     }
@@ -234,14 +237,6 @@ public final class RaftLab implements Protocol<RaftLab.Bounds>, LogRules, Graded
             if (!state.leads() || state.term() < bounds.terms()) return true;
             return startsWith(other.state().log(), state.log())
                     && (state.lastTerm() < state.term() || state.committed().equals(state.log()));
-        }
-    }
-
-    /// The bounds end every execution. The two claims above check how it ends.
-    public record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

@@ -42,7 +42,7 @@ public interface Ranges {
         public Outcome<ShardLab.Server> step(
                 ShardLab.Server self, Packet<ShardLab.Pay> in, Local at) {
             // Gap 3. Which server accepts it, and how does it detect a duplicate?
-            //     return to(new ShardLab.Server(…))
+            //     return to(new ShardLab.Server(Values.replace(self.accounts(), …, …)))
             //             .send(in.source(), new ShardLab.Paid(…, …));
             return skip("gap 3 is open");
         }

@@ -1,3 +1,5 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.Collections;
@@ -31,7 +33,7 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
         }
 
         List<Integer> keys() {
-            return IntStream.range(0, accounts).boxed().toList();
+            return range(0, accounts - 1);
         }
 
         boolean comesBack() {
@@ -56,7 +58,8 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
     /// @param balance the number of coins
     /// @param lastPayment the sequence number of the last payment
     /// @param moves the number of times that the account had moved when this server last owned it
-    public record Account(boolean here, int balance, int lastPayment, int moves) {}
+    public record Account(boolean here, int balance, int lastPayment, int moves)
+            implements Copyable<Account> {}
 
     /// @param accounts the records, indexed by account number
     public record Server(List<Account> accounts) {
@@ -101,7 +104,9 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
                                 Outcome.to(new Customer(1))
                                         .broadcast(at.hosts(Server.class), new Pay(at.index(), 1)))
                 .over(Network.UNORDERED_DUPLICATING)
-                .roundRobin();
+                .roundRobin()
+                // The bounds end every execution. EveryAccountSettles checks how it ends.
+                .mayStop();
     }
 
     /// A customer receives an acknowledgement and makes its next payment.
@@ -190,14 +195,6 @@ public final class ShardLab implements Protocol<ShardLab.Bounds>, Ranges, Graded
                     && paid.stream()
                             .filter(it -> it.destination().index() == key)
                             .anyMatch(it -> it.message().number() == all);
-        }
-    }
-
-    /// The bounds end every execution. EveryAccountSettles checks how it ends.
-    public record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

@@ -1,8 +1,8 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Two-phase commit with crashes: either all participants commit a transaction, or all abort it.
 ///
@@ -36,7 +36,8 @@ public final class CommitLab implements Protocol<CommitLab.Bounds>, Recovery, Gr
     /// @param stage its current stage
     /// @param disk the stage that it recovers after a crash
     /// @param asked whether it has asked for the decision since it last started
-    public record Participant(Stage stage, Stage disk, boolean asked) {
+    public record Participant(Stage stage, Stage disk, boolean asked)
+            implements Copyable<Participant> {
 
         Participant afterCrash() {
             return new Participant(disk, disk, false);
@@ -53,7 +54,8 @@ public final class CommitLab implements Protocol<CommitLab.Bounds>, Recovery, Gr
     /// @param decision its current decision
     /// @param disk the decision that it recovers after a crash
     /// @param prepared the participants whose Prepared it has received since it last started
-    public record Coordinator(Decision decision, Decision disk, Set<HostId> prepared) {
+    public record Coordinator(Decision decision, Decision disk, Set<HostId> prepared)
+            implements Copyable<Coordinator> {
 
         Coordinator afterCrash() {
             return new Coordinator(disk, disk, Set.of());
@@ -111,7 +113,7 @@ public final class CommitLab implements Protocol<CommitLab.Bounds>, Recovery, Gr
         public Outcome<Participant> step(Participant self, Local at) {
             if (self.stage() != Stage.PREPARED) return skip("is not waiting for a decision");
             if (self.asked()) return skip("has already asked");
-            return to(new Participant(self.stage(), self.disk(), true))
+            return to(self.with(Participant::asked, true))
                     .send(at.host(Coordinator.class), new Ask());
         }
     }
@@ -120,10 +122,7 @@ public final class CommitLab implements Protocol<CommitLab.Bounds>, Recovery, Gr
     public record HearPrepared() implements Receive<Coordinator, Prepared> {
         @Override
         public Outcome<Coordinator> step(Coordinator self, Packet<Prepared> in, Local at) {
-            var all =
-                    Stream.concat(self.prepared().stream(), Stream.of(in.source()))
-                            .collect(Collectors.toUnmodifiableSet());
-            return to(new Coordinator(self.decision(), self.disk(), all));
+            return to(self.with(Coordinator::prepared, plus(self.prepared(), in.source())));
         }
     }
 

@@ -1,6 +1,7 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// Three replicas serve customers' orders in the same sequence. Each view has one leader, and a view
@@ -39,7 +40,8 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
     /// @param followed the last view whose log it adopted
     /// @param log its prefix of that view's log
     /// @param served the log prefix that it has served as a leader; serving cannot be undone
-    public record Replica(int view, int followed, List<Order> log, List<Order> served) {
+    public record Replica(int view, int followed, List<Order> log, List<Order> served)
+            implements Copyable<Replica> {
         public Replica {
             log = List.copyOf(log);
             served = List.copyOf(served);
@@ -71,7 +73,9 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
                         REPLICAS,
                         _ -> Outcome.to(new Replica(0, 0, List.of(), List.of())))
                 .over(Network.UNORDERED_DUPLICATING)
-                .roundRobin();
+                .roundRobin()
+                // The bounds end every execution. LastViewCompletes checks how it ends.
+                .mayStop();
     }
 
     /// Returns the leader of a view.
@@ -89,11 +93,10 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
         public Outcome<Replica> step(Replica self, Local at) {
             if (!leads(self, at)) return skip("is not the leader");
             if (self.log().size() == bounds.orders()) return skip("the log is full");
-            var log = new ArrayList<>(self.log());
-            int kind =
-                    self.view() < 3 ? self.view() : self.view() / 3 + 2 * self.view() + log.size();
-            log.add(Order.values()[kind % 3]);
-            return to(new Replica(self.view(), self.view(), log, self.served()))
+            int length = self.log().size();
+            int kind = self.view() < 3 ? self.view() : self.view() / 3 + 2 * self.view() + length;
+            var log = append(self.log(), Order.values()[kind % 3]);
+            return to(self.with(Replica::log, log))
                     .broadcast(at.peers(), new Log(self.view(), log));
         }
     }
@@ -107,9 +110,7 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
             if (self.log().size() <= next) return skip("has nothing to serve");
             if (in.sources(it -> it.view() == self.view() && it.orders() > next).isEmpty())
                 return skip("no other replica has acknowledged the order");
-            var served = new ArrayList<>(self.served());
-            served.add(self.log().get(next));
-            return to(new Replica(self.view(), self.view(), self.log(), served));
+            return to(self.with(Replica::served, append(self.served(), self.log().get(next))));
         }
     }
 
@@ -204,14 +205,6 @@ public final class ViewLab implements Protocol<ViewLab.Bounds>, ViewChange, Grad
                     && state.log().size() == bounds.orders()
                     && (replica.id().index() != last % REPLICAS
                             || state.served().equals(state.log()));
-        }
-    }
-
-    /// The bounds end every execution. LastViewCompletes checks how it ends.
-    public record MayEnd() implements Final {
-        @Override
-        public boolean holds() {
-            return true;
         }
     }
 

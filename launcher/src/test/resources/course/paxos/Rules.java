@@ -30,7 +30,7 @@ public interface Rules {
                             .max(Comparator.comparingInt(PaxosLab.Vote::ballot))
                             .map(PaxosLab.Vote::value)
                             .orElse(self.wish());
-            return to(new PaxosLab.Proposer(self.ballot(), self.wish(), self.promises(), true))
+            return to(self.with(PaxosLab.Proposer::proposed, true))
                     .broadcast(
                             at.hosts(PaxosLab.Acceptor.class),
                             new PaxosLab.Propose(new PaxosLab.Vote(self.ballot(), value)));

@@ -46,7 +46,7 @@ public interface LogRules {
             if (most <= self.committed().size()) return skip("has nothing new to commit");
             List<Integer> entries = self.log().subList(0, most);
             if (entries.getLast() != self.term()) return skip("the entry is of an older term");
-            return to(new RaftLab.Server(self.term(), true, self.log(), entries));
+            return to(self.with(RaftLab.Server::committed, entries));
         }
     }
 }

@@ -1,3 +1,5 @@
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.ArrayList;
@@ -48,9 +50,8 @@ public interface Ranges {
             if (!now.here()) return skip("does not own the account");
             if (number <= now.lastPayment()) return skip("the payment is a duplicate");
             int balance = now.balance() + 1;
-            var accounts = new ArrayList<>(self.accounts());
-            accounts.set(key, new ShardLab.Account(true, balance, number, now.moves()));
-            return to(new ShardLab.Server(accounts))
+            var account = new ShardLab.Account(true, balance, number, now.moves());
+            return to(new ShardLab.Server(replace(self.accounts(), key, account)))
                     .send(in.source(), new ShardLab.Paid(number, balance));
         }
     }

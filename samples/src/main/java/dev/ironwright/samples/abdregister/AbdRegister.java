@@ -1,18 +1,16 @@
 package dev.ironwright.samples.abdregister;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.history.Register;
 import dev.ironwright.protocols.history.Sequential;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The ABD protocol of Attiya, Bar-Noy and Dolev: an atomic register built on majority quorums.
 ///
@@ -42,17 +40,11 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
         /// Every smallest majority of the replicas.
         public List<List<HostId>> quorums() {
-            return IntStream.range(0, 1 << replicas)
-                    .filter(bits -> Integer.bitCount(bits) == replicas / 2 + 1)
-                    .mapToObj(this::members)
-                    .toList();
-        }
-
-        private List<HostId> members(int bits) {
-            return IntStream.range(0, replicas)
-                    .filter(replica -> (bits >> replica & 1) == 1)
-                    .mapToObj(replica -> new HostId("replica", replica))
-                    .toList();
+            var majorities =
+                    filter(
+                            subsets(HostId.all(Replica.class, replicas)),
+                            subset -> subset.size() == replicas / 2 + 1);
+            return map(majorities, List::copyOf);
         }
     }
 
@@ -108,18 +100,14 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     /// A client that performs one read or write.
     ///
     /// @param stamp the timestamp written or read, set in the second phase
-    public record Client(Kind kind, Phase phase, Timestamp stamp) {
-
-        Client in(Phase next) {
-            return new Client(kind, next, stamp);
-        }
-    }
+    public record Client(Kind kind, Phase phase, Timestamp stamp) implements Copyable<Client> {}
 
     /// A replica, which keeps the highest timestamp that it has received.
     ///
     /// @param queried the clients whose query it has answered
     /// @param stored the clients whose store request it has acknowledged
-    public record Replica(Timestamp stamp, Set<HostId> queried, Set<HostId> stored) {}
+    public record Replica(Timestamp stamp, Set<HostId> queried, Set<HostId> stored)
+            implements Copyable<Replica> {}
 
     /// The messages of the protocol.
     public sealed interface RegisterMessage extends Message {}
@@ -146,10 +134,6 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record RealTime(Timestamp newest, List<Timestamp> lower, Seen seen)
             implements Ghost<RealTime> {
 
-        public RealTime {
-            lower = List.copyOf(lower);
-        }
-
         @Override
         public boolean sees(HostStep step) {
             return step.action() instanceof Start
@@ -160,9 +144,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         public RealTime after(HostStep step) {
             int client = step.host().index();
             if (step.action() instanceof Start) {
-                var later = new ArrayList<>(lower);
-                later.set(client, newest);
-                return new RealTime(newest, later, seen.started(client));
+                return new RealTime(newest, replace(lower, client, newest), seen.started(client));
             }
             return step.sent().stream()
                     .map(Packet::message)
@@ -228,17 +210,13 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         return new Client(kind, Phase.IDLE, Timestamp.START);
     }
 
-    private static Set<HostId> plus(Set<HostId> hosts, HostId host) {
-        return Stream.concat(hosts.stream(), Stream.of(host))
-                .collect(Collectors.toUnmodifiableSet());
-    }
-
     /// A client starts its operation by querying all replicas.
     public record Start() implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
             if (self.phase != Phase.IDLE) return skip("has started");
-            return to(self.in(Phase.QUERY)).broadcast(at.hosts(Replica.class), new Query());
+            return to(self.with(Client::phase, Phase.QUERY))
+                    .broadcast(at.hosts(Replica.class), new Query());
         }
     }
 
@@ -247,7 +225,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Query> in, Local at) {
             if (self.queried.contains(in.source())) return skip("has answered this client");
-            return to(new Replica(self.stamp, plus(self.queried, in.source()), self.stored))
+            return to(self.with(Replica::queried, plus(self.queried, in.source())))
                     .send(in.source(), new Answer(self.stamp));
         }
     }
@@ -298,7 +276,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             if (self.phase != Phase.PUT) return skip("stores nothing");
             int majority = at.hosts(Replica.class).size() / 2 + 1;
             if (in.size() < majority) return skip("no majority has stored it");
-            return to(self.in(Phase.DONE)).send(at.self(), new Returned(self.stamp));
+            return to(self.with(Client::phase, Phase.DONE))
+                    .send(at.self(), new Returned(self.stamp));
         }
     }
 

@@ -1,9 +1,10 @@
 package dev.ironwright.samples.alternatingbit;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The alternating bit protocol: reliable delivery over lossy FIFO channels.
@@ -23,7 +24,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
 
         /// The values that are sent.
         public List<Integer> data() {
-            return IntStream.range(0, values).boxed().toList();
+            return range(0, values - 1);
         }
     }
 
@@ -42,7 +43,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
     /// @param bit the bit of the last value sent
     /// @param acknowledged the last bit acknowledged
     /// @param sent the last value sent
-    public record Sender(Bit bit, Bit acknowledged, int sent) {}
+    public record Sender(Bit bit, Bit acknowledged, int sent) implements Copyable<Sender> {}
 
     /// The state of the receiver: the last value received and its bit.
     public record Receiver(Bit bit, int received) {}
@@ -122,7 +123,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
     public record HearAcknowledgement() implements Receive<Sender, Acknowledgement> {
         @Override
         public Outcome<Sender> step(Sender self, Packet<Acknowledgement> in, Local at) {
-            return to(new Sender(self.bit, in.message().bit(), self.sent));
+            return to(self.with(Sender::acknowledged, in.message().bit()));
         }
     }
 

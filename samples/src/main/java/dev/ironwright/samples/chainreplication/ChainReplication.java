@@ -1,15 +1,14 @@
 package dev.ironwright.samples.chainreplication;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Chain replication: writes enter at the head and are acknowledged by the tail.
 ///
@@ -26,51 +25,34 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
 
         /// The 0-based positions in the chain.
         public List<Integer> places() {
-            return IntStream.range(0, servers).boxed().toList();
+            return range(0, servers - 1);
         }
 
         /// The writes by number, from 1.
         public List<Integer> requests() {
-            return IntStream.rangeClosed(1, writes).boxed().toList();
+            return range(1, writes);
         }
     }
 
     /// A server in the chain. A crash erases its state.
     ///
     /// @param incoming the writes in flight from its predecessor
-    public record Server(boolean alive, List<Integer> log, List<Integer> incoming) {
+    public record Server(boolean alive, List<Integer> log, List<Integer> incoming)
+            implements Copyable<Server> {
 
         static final Server CRASHED = new Server(false, List.of(), List.of());
-
-        public Server {
-            log = List.copyOf(log);
-            incoming = List.copyOf(incoming);
-        }
-
-        Server logging(int write) {
-            return new Server(alive, plus(log, write), incoming);
-        }
-
-        Server sent(int write) {
-            return new Server(alive, log, plus(incoming, write));
-        }
     }
 
     /// The global state: all servers, and the writes acknowledged to clients.
-    public record Chain(List<Server> servers, ImmutableSortedSet<Integer> acknowledged) {
-
-        public Chain {
-            servers = List.copyOf(servers);
-        }
+    public record Chain(List<Server> servers, Set<Integer> acknowledged)
+            implements Copyable<Chain> {
 
         Server at(int place) {
             return servers.get(place);
         }
 
-        Chain with(int place, Server server) {
-            var changed = new ArrayList<>(servers);
-            changed.set(place, server);
-            return new Chain(changed, acknowledged);
+        Chain replacing(int place, Server server) {
+            return with(Chain::servers, replace(servers, place, server));
         }
 
         /// The next server down the chain that is alive.
@@ -89,31 +71,27 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
                     .orElseThrow();
         }
 
-        Server tail() {
+        Server tailServer() {
             return servers.reversed().stream().filter(Server::alive).findFirst().orElseThrow();
         }
 
         /// A server appends a write to its log and hands it on.
-        Chain append(int place, int write) {
-            var logged = with(place, at(place).logging(write));
-            return successor(place)
-                    .map(next -> logged.with(next, logged.at(next).sent(write)))
-                    .orElse(logged);
+        Chain logging(int place, int write) {
+            var logged =
+                    replacing(place, at(place).with(Server::log, append(at(place).log, write)));
+            return successor(place).map(next -> logged.sending(next, write)).orElse(logged);
         }
-    }
 
-    private static List<Integer> plus(List<Integer> list, int write) {
-        return Stream.concat(list.stream(), Stream.of(write)).toList();
+        private Chain sending(int place, int write) {
+            return replacing(
+                    place, at(place).with(Server::incoming, append(at(place).incoming, write)));
+        }
     }
 
     @Override
     public Setup setup(Bounds bounds) {
         var empty = new Server(true, List.of(), List.of());
-        return new Setup()
-                .shared(
-                        new Chain(
-                                Collections.nCopies(bounds.servers, empty),
-                                ImmutableSortedSet.of()));
+        return new Setup().shared(new Chain(Collections.nCopies(bounds.servers, empty), Set.of()));
     }
 
     /// A client sends a write to the head.
@@ -121,7 +99,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         @Override
         public Outcome<Chain> step(Chain chain) {
             if (chain.at(0).log().contains(write)) return skip("was submitted already");
-            return to(chain.append(0, write));
+            return to(chain.logging(0, write));
         }
     }
 
@@ -132,10 +110,9 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             var self = chain.at(place);
             if (!self.alive()) return skip("has crashed");
             if (self.incoming().isEmpty()) return skip("nothing has come");
-            var others = self.incoming().subList(1, self.incoming().size());
             return to(
-                    chain.with(place, new Server(true, self.log(), others))
-                            .append(place, self.incoming().getFirst()));
+                    chain.replacing(place, self.with(Server::incoming, tail(self.incoming())))
+                            .logging(place, self.incoming().getFirst()));
         }
     }
 
@@ -144,9 +121,8 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         @Override
         public Outcome<Chain> step(Chain chain) {
             if (chain.acknowledged.contains(write)) return skip("was acknowledged already");
-            if (!chain.tail().log().contains(write)) return skip("the tail does not have it");
-            var more = ImmutableSortedSet.<Integer>naturalOrder();
-            return to(new Chain(chain.servers, more.addAll(chain.acknowledged).add(write).build()));
+            if (!chain.tailServer().log().contains(write)) return skip("the tail does not have it");
+            return to(chain.with(Chain::acknowledged, plus(chain.acknowledged, write)));
         }
     }
 
@@ -158,7 +134,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             if (!chain.at(place).alive()) return skip("has crashed already");
             long crashed = chain.servers.stream().filter(server -> !server.alive()).count();
             if (crashed >= bounds.crashes) return skip("no more crashes are allowed");
-            var rest = chain.with(place, Server.CRASHED);
+            var rest = chain.replacing(place, Server.CRASHED);
             return to(rest.successor(place).map(next -> joined(rest, next)).orElse(rest));
         }
 
@@ -166,8 +142,8 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         private static Chain joined(Chain chain, int place) {
             var log = chain.at(place).log();
             var longer = chain.at(chain.predecessor(place)).log();
-            return chain.with(
-                    place, new Server(true, log, longer.subList(log.size(), longer.size())));
+            var missedWrites = List.copyOf(longer.subList(log.size(), longer.size()));
+            return chain.replacing(place, new Server(true, log, missedWrites));
         }
     }
 

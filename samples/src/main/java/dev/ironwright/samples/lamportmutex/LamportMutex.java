@@ -1,8 +1,9 @@
 package dev.ironwright.samples.lamportmutex;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -25,33 +26,8 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     /// @param requests the timestamp of each process's known request, or 0
     /// @param acknowledged which processes have acknowledged this one's request
     public record Node(
-            int clock, List<Integer> requests, List<Boolean> acknowledged, boolean critical) {
-
-        public Node {
-            requests = List.copyOf(requests);
-            acknowledged = List.copyOf(acknowledged);
-        }
-
-        Node at(int time) {
-            return new Node(time, requests, acknowledged, critical);
-        }
-
-        Node withRequest(int process, int time) {
-            return new Node(clock, with(requests, process, time), acknowledged, critical);
-        }
-
-        Node withAcknowledgement(int process) {
-            return new Node(clock, requests, with(acknowledged, process, true), critical);
-        }
-
-        Node inside(boolean isInside) {
-            return new Node(clock, requests, acknowledged, isInside);
-        }
-
-        Node withoutAcknowledgements() {
-            var none = Collections.nCopies(acknowledged.size(), false);
-            return new Node(clock, requests, none, critical);
-        }
+            int clock, List<Integer> requests, List<Boolean> acknowledged, boolean critical)
+            implements Copyable<Node> {
 
         /// Whether no other request is older; of two of one time, the lower process goes first.
         boolean isFirst(int me) {
@@ -61,12 +37,6 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
                 if (time < requests.get(me) || time == requests.get(me) && other < me) return false;
             }
             return true;
-        }
-
-        private static <T> List<T> with(List<T> list, int place, T value) {
-            var changed = new ArrayList<>(list);
-            changed.set(place, value);
-            return changed;
         }
     }
 
@@ -101,7 +71,8 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
             if (self.requests.get(at.index()) > 0) return skip("has asked");
-            return to(self.withRequest(at.index(), self.clock).withAcknowledgement(at.index()))
+            return to(self.with(Node::requests, replace(self.requests, at.index(), self.clock))
+                            .with(Node::acknowledged, replace(self.acknowledged, at.index(), true)))
                     .broadcast(at.peers(), new Request(self.clock));
         }
     }
@@ -113,7 +84,8 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
             int time = in.message().time();
             int next = Math.max(self.clock, time) + 1;
             if (next > bounds.lastTime()) return skip("the time is up");
-            return to(self.at(next).withRequest(in.source().index(), time))
+            var requests = replace(self.requests, in.source().index(), time);
+            return to(self.with(Node::clock, next).with(Node::requests, requests))
                     .send(in.source(), new Acknowledge());
         }
     }
@@ -122,7 +94,8 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record HearAcknowledgement() implements Receive<Node, Acknowledge> {
         @Override
         public Outcome<Node> step(Node self, Packet<Acknowledge> in, Local at) {
-            return to(self.withAcknowledgement(in.source().index()));
+            var acknowledged = replace(self.acknowledged, in.source().index(), true);
+            return to(self.with(Node::acknowledged, acknowledged));
         }
     }
 
@@ -133,7 +106,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
             if (self.critical) return skip("is inside");
             if (self.acknowledged.contains(false)) return skip("waits for acknowledgements");
             if (!self.isFirst(at.index())) return skip("another request is older");
-            return to(self.inside(true));
+            return to(self.with(Node::critical, true));
         }
     }
 
@@ -142,7 +115,9 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
             if (!self.critical) return skip("is not inside");
-            return to(self.inside(false).withRequest(at.index(), 0).withoutAcknowledgements())
+            var requests = replace(self.requests, at.index(), 0);
+            var noAcknowledgements = Collections.nCopies(requests.size(), false);
+            return to(new Node(self.clock, requests, noAcknowledgements, false))
                     .broadcast(at.peers(), new Release());
         }
     }
@@ -151,7 +126,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record HearRelease() implements Receive<Node, Release> {
         @Override
         public Outcome<Node> step(Node self, Packet<Release> in, Local at) {
-            return to(self.withRequest(in.source().index(), 0));
+            return to(self.with(Node::requests, replace(self.requests, in.source().index(), 0)));
         }
     }
 

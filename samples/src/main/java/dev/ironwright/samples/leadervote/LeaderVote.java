@@ -1,10 +1,11 @@
 package dev.ironwright.samples.leadervote;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /// Leader election by majority vote, with crashes and an unreliable network.
 ///
@@ -30,12 +31,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     /// A candidate for leader.
     ///
     /// @param votes the voters whose votes it has received
-    public record Candidate(boolean asked, Set<HostId> votes) {
-
-        public Candidate {
-            votes = Set.copyOf(votes);
-        }
-    }
+    public record Candidate(boolean asked, Set<HostId> votes) {}
 
     /// The state of a voter.
     ///
@@ -102,9 +98,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     public record Count() implements Receive<Candidate, Vote> {
         @Override
         public Outcome<Candidate> step(Candidate self, Packet<Vote> in, Local at) {
-            var votes = new TreeSet<>(self.votes);
-            votes.add(in.source());
-            return to(new Candidate(true, votes));
+            return to(new Candidate(true, plus(self.votes, in.source())));
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.ironwright.samples.lock;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
@@ -26,7 +27,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
 
         /// The epochs, of which the first has number 1.
         public List<Integer> epochs() {
-            return IntStream.rangeClosed(1, (int) lastEpoch).boxed().toList();
+            return range(1, (int) lastEpoch);
         }
 
         /// The possible values of a host's epoch.
@@ -60,10 +61,6 @@ public final class Lock implements Protocol<Lock.Bounds> {
     /// A ghost variable that lists the lock holder of each epoch.
     public record History(@AtMost("lastEpoch") List<HostId> holders) implements Ghost<History> {
 
-        public History {
-            holders = List.copyOf(holders);
-        }
-
         @Override
         public boolean sees(HostStep step) {
             return step.sent().stream().anyMatch(out -> out.message() instanceof Transfer);
@@ -72,10 +69,10 @@ public final class Lock implements Protocol<Lock.Bounds> {
         /// The lock moves when it is sent for the next epoch, not when it arrives.
         @Override
         public History after(HostStep step) {
-            var all = new ArrayList<>(holders);
+            var all = holders;
             for (var packet : step.sent()) {
                 if (packet.message().equals(new Transfer(all.size() + 1))) {
-                    all.add(packet.destination());
+                    all = append(all, packet.destination());
                 }
             }
             return new History(all);
@@ -101,7 +98,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
                                                 at.index() == 0
                                                         ? new Host(true, 1)
                                                         : new Host(false, 0)))
-                        .ghost(new History(List.of(new HostId("host", 0))))
+                        .ghost(new History(List.of(HostId.of(Host.class, 0))))
                         .over(Network.UNORDERED_DUPLICATING);
         return bounds.fair ? ring.weaklyFair(Grant.class).fairDelivery() : ring;
     }

@@ -1,10 +1,10 @@
 package dev.ironwright.samples.lock;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The specification of the lock service: a growing sequence of lock holders.
 public final class LockSpec implements Specification<LockSpec.Bounds> {
@@ -16,16 +16,12 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
 
         /// The hosts of the service.
         public List<HostId> servers() {
-            return IntStream.range(0, hosts).mapToObj(i -> new HostId("host", i)).toList();
+            return HostId.all(Lock.Host.class, hosts);
         }
     }
 
     /// The holder in each epoch, the first of which is 1; the last one has the lock now.
     public record Service(List<HostId> history) {
-
-        public Service {
-            history = List.copyOf(history);
-        }
 
         /// Whether this host was the holder in this epoch.
         boolean gave(long epoch, HostId host) {
@@ -38,8 +34,7 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
     /// Any host has the lock first.
     @Override
     public Setup setup(Bounds bounds) {
-        var first = bounds.servers().stream().map(host -> new Service(List.of(host))).toList();
-        return new Setup().shared(first.getFirst(), first.stream().skip(1).toArray());
+        return new Setup().shared(map(bounds.servers(), host -> new Service(List.of(host))));
     }
 
     /// The lock goes to some host.
@@ -47,8 +42,7 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
         @Override
         public Outcome<Service> step(Service service) {
             if (service.history.size() >= bounds.lastEpoch) return skip("this is the last epoch");
-            var longer = Stream.concat(service.history.stream(), Stream.of(host));
-            return to(new Service(longer.toList()));
+            return to(new Service(append(service.history, host)));
         }
     }
 

@@ -1,8 +1,9 @@
 package dev.ironwright.samples.lockring;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,12 +27,12 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
 
         /// The locks by number.
         public List<Integer> lockNumbers() {
-            return IntStream.range(0, locks).boxed().toList();
+            return range(0, locks - 1);
         }
 
         /// How far a lock may be handed.
         public List<Integer> distances() {
-            return IntStream.rangeClosed(1, reach).boxed().toList();
+            return range(1, reach);
         }
     }
 
@@ -44,16 +45,6 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
     ///
     /// @param locks its state for each lock, by lock number
     public record Host(List<Tenure> locks) {
-
-        public Host {
-            locks = List.copyOf(locks);
-        }
-
-        Host with(int lock, Tenure tenure) {
-            var changed = new ArrayList<>(locks);
-            changed.set(lock, tenure);
-            return new Host(changed);
-        }
 
         boolean holds(int lock) {
             return locks.get(lock).held();
@@ -90,7 +81,7 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
             int epoch = self.locks.get(lock).epoch();
             if (epoch >= bounds.epochs()) return skip("this is the last epoch");
             var to = at.role().get((at.index() + distance) % at.role().size());
-            return to(self.with(lock, new Tenure(false, epoch)))
+            return to(new Host(replace(self.locks, lock, new Tenure(false, epoch))))
                     .send(to, new Transfer(lock, epoch + 1));
         }
     }
@@ -102,7 +93,7 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
             int lock = in.message().lock();
             int epoch = in.message().epoch();
             if (epoch <= self.locks.get(lock).epoch()) return skip("the transfer is stale");
-            return to(self.with(lock, new Tenure(true, epoch)))
+            return to(new Host(replace(self.locks, lock, new Tenure(true, epoch))))
                     .send(in.source(), new Locked(lock, epoch));
         }
     }

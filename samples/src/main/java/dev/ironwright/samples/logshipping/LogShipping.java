@@ -1,8 +1,9 @@
 package dev.ironwright.samples.logshipping;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// Primary-backup log replication over a connection that may break.
@@ -24,25 +25,15 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
 
         /// The values that can be written.
         public List<Integer> data() {
-            return List.of(1, 2, 3, 4, 5).subList(0, values);
+            return range(1, values);
         }
     }
 
     /// The primary, which accepts writes.
-    public record Primary(List<Integer> log) {
-
-        public Primary {
-            log = List.copyOf(log);
-        }
-    }
+    public record Primary(List<Integer> log) {}
 
     /// The backup, which replicates the primary's log.
-    public record Backup(List<Integer> log) {
-
-        public Backup {
-            log = List.copyOf(log);
-        }
-    }
+    public record Backup(List<Integer> log) {}
 
     /// A log entry and its index.
     public record Entry(int place, int value) implements Message {}
@@ -59,18 +50,12 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
                 .over(Network.ORDERED);
     }
 
-    private static List<Integer> longer(List<Integer> log, int value) {
-        var longer = new ArrayList<>(log);
-        longer.add(value);
-        return longer;
-    }
-
     /// The primary appends a value to its log and sends it to the backup once.
     public record Write(@In("data") int value, Bounds bounds) implements HostAction<Primary> {
         @Override
         public Outcome<Primary> step(Primary self, Local at) {
             if (self.log.size() == bounds.entries) return skip("the log is full");
-            return to(new Primary(longer(self.log, value)))
+            return to(new Primary(append(self.log, value)))
                     .send(at.host(Backup.class), new Entry(self.log.size(), value));
         }
     }
@@ -83,7 +68,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
             var entry = in.message();
             if (entry.place() < next) return stay();
             if (entry.place() > next) return to(self).send(in.source(), new Missing(next));
-            return to(new Backup(longer(self.log, entry.value())));
+            return to(new Backup(append(self.log, entry.value())));
         }
     }
 

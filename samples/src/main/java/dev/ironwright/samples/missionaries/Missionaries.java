@@ -1,9 +1,10 @@
 package dev.ironwright.samples.missionaries;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// The missionaries and cannibals river-crossing puzzle.
 ///
@@ -20,7 +21,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
 
         /// How many of a kind may go aboard.
         public List<Integer> seats() {
-            return IntStream.rangeClosed(0, boat).boxed().toList();
+            return range(0, boat);
         }
     }
 

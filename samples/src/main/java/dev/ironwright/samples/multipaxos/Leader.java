@@ -1,8 +1,10 @@
 package dev.ironwright.samples.multipaxos;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.HostId;
+
+import java.util.Set;
 
 /// The state of a Multi-Paxos leader. Each of its ballots covers all slots.
 ///
@@ -10,25 +12,24 @@ import dev.ironwright.protocols.HostId;
 /// @param promised the acceptors that have promised this ballot, during phase 1
 /// @param votes the latest votes reported in their promises
 /// @param next the next free slot, or 0 during phase 1
-public record Leader(int ballot, ImmutableSortedSet<HostId> promised, Votes votes, int next) {
+public record Leader(int ballot, Set<HostId> promised, Votes votes, int next) {
 
-    static final Leader NEW = new Leader(0, ImmutableSortedSet.of(), Votes.NONE, 0);
+    static final Leader NEW = new Leader(0, Set.of(), Votes.NONE, 0);
 
     boolean leads() {
         return next > 0;
     }
 
     Leader starting(int newer) {
-        return new Leader(newer, ImmutableSortedSet.of(), Votes.NONE, 0);
+        return new Leader(newer, Set.of(), Votes.NONE, 0);
     }
 
     Leader hearing(HostId acceptor, Votes told) {
-        var all = ImmutableSortedSet.<HostId>naturalOrder().addAll(promised).add(acceptor).build();
-        return new Leader(ballot, all, votes.newest(told), 0);
+        return new Leader(ballot, plus(promised, acceptor), votes.newest(told), 0);
     }
 
     /// The leader with something proposed for all slots before this one.
     Leader leading(int slot) {
-        return new Leader(ballot, ImmutableSortedSet.of(), Votes.NONE, slot);
+        return new Leader(ballot, Set.of(), Votes.NONE, slot);
     }
 }

@@ -1,9 +1,10 @@
 package dev.ironwright.samples.multipaxos;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Multi-Paxos: consensus on a log of commands, with one Paxos instance per slot.
 ///
@@ -26,7 +27,7 @@ public final class MultiPaxos
 
         /// The slots.
         public List<Integer> slots() {
-            return IntStream.rangeClosed(1, lastSlot).boxed().toList();
+            return range(1, lastSlot);
         }
 
         int next(HostId leader, int ballot) {

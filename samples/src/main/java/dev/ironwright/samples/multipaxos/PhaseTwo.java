@@ -1,5 +1,7 @@
 package dev.ironwright.samples.multipaxos;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.multipaxos.PaxosMessage.Accept;
 import dev.ironwright.samples.multipaxos.PaxosMessage.Accepted;
@@ -32,7 +34,8 @@ interface PhaseTwo {
             if (self.votes().in(accept.slot()).equals(Optional.of(vote))) {
                 return skip("has cast this vote");
             }
-            return to(new Acceptor(vote.ballot(), self.votes().with(accept.slot(), vote)))
+            var votes = new Votes(put(self.votes().bySlot(), accept.slot(), vote));
+            return to(new Acceptor(vote.ballot(), votes))
                     .broadcast(
                             at.hosts(Learner.class),
                             new Accepted(vote.ballot(), accept.slot(), vote.command()));
@@ -55,7 +58,7 @@ interface PhaseTwo {
                             .filter(vote -> bounds.isMajority(in.sources(vote::equals).size()))
                             .findFirst();
             if (chosen.isEmpty()) return skip("no majority has voted in one ballot");
-            return to(self.learning(slot, chosen.get().command()));
+            return to(new Learner(put(self.learned(), slot, chosen.get().command())));
         }
     }
 }

@@ -1,14 +1,15 @@
 package dev.ironwright.samples.multipaxos;
 
-import com.google.common.collect.ImmutableSortedMap;
+import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.HostId;
 
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// The highest-ballot vote for each log slot that has a vote.
-public record Votes(ImmutableSortedMap<Integer, Vote> bySlot) {
+public record Votes(Map<Integer, Vote> bySlot) {
 
     /// The content of a log slot: a client's command or a no-op.
     public enum Command {
@@ -27,7 +28,7 @@ public record Votes(ImmutableSortedMap<Integer, Vote> bySlot) {
     /// A vote for a command in a ballot.
     public record Vote(int ballot, Command command) {}
 
-    static final Votes NONE = new Votes(ImmutableSortedMap.of());
+    static final Votes NONE = new Votes(Map.of());
 
     Optional<Vote> in(int slot) {
         return Optional.ofNullable(bySlot.get(slot));
@@ -35,20 +36,18 @@ public record Votes(ImmutableSortedMap<Integer, Vote> bySlot) {
 
     /// The last slot with a vote, 0 when there is none.
     int lastSlot() {
-        return bySlot.isEmpty() ? 0 : bySlot.lastKey();
-    }
-
-    Votes with(int slot, Vote vote) {
-        var all = new TreeMap<>(bySlot);
-        all.put(slot, vote);
-        return new Votes(ImmutableSortedMap.copyOfSorted(all));
+        return bySlot.isEmpty() ? 0 : Collections.max(bySlot.keySet());
     }
 
     /// Of these votes and those, the newer one in each slot.
     Votes newest(Votes others) {
-        var all = new TreeMap<>(bySlot);
-        others.bySlot.forEach((slot, vote) -> all.merge(slot, vote, Votes::newer));
-        return new Votes(ImmutableSortedMap.copyOfSorted(all));
+        var merged = bySlot;
+        for (var entry : others.bySlot.entrySet()) {
+            int slot = entry.getKey();
+            var vote = entry.getValue();
+            merged = put(merged, slot, newer(in(slot).orElse(vote), vote));
+        }
+        return new Votes(merged);
     }
 
     private static Vote newer(Vote one, Vote other) {

@@ -1,8 +1,9 @@
 package dev.ironwright.samples.openaddressing;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -57,14 +58,11 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     /// @param carried the key that it has removed during a resize, or 0
     /// @param fresh the keys that it inserted first
     public record Adder(
-            Place place, int key, int count, int slot, int free, int carried, List<Integer> fresh) {
-
-        public Adder {
-            fresh = List.copyOf(fresh);
-        }
+            Place place, int key, int count, int slot, int free, int carried, List<Integer> fresh)
+            implements Copyable<Adder> {
 
         Adder at(Place next) {
-            return new Adder(next, key, count, slot, free, carried, fresh);
+            return with(Adder::place, next);
         }
 
         Adder at(Place next, int newCount, int newSlot) {
@@ -76,9 +74,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
 
         Adder added() {
-            var more = new ArrayList<>(fresh);
-            more.add(key);
-            return new Adder(Place.UNLOCKING, key, count, slot, 0, 0, more);
+            return new Adder(Place.UNLOCKING, key, count, slot, 0, 0, append(fresh, key));
         }
 
         Adder next(int keys) {
@@ -92,24 +88,11 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     ///
     /// @param slots the keys, or 0 for an empty slot, with room for the larger table
     /// @param count the current table size; the following slot is always empty
-    public record Memory(List<Integer> slots, int count, boolean locked) {
+    public record Memory(List<Integer> slots, int count, boolean locked)
+            implements Copyable<Memory> {
 
-        public Memory {
-            slots = List.copyOf(slots);
-        }
-
-        Memory with(int slot, int key) {
-            var changed = new ArrayList<>(slots);
-            changed.set(slot, key);
-            return new Memory(changed, count, locked);
-        }
-
-        Memory locked(boolean now) {
-            return new Memory(slots, count, now);
-        }
-
-        Memory counting(int now) {
-            return new Memory(slots, now, locked);
+        Memory storing(int slot, int key) {
+            return with(Memory::slots, replace(slots, slot, key));
         }
 
         int at(int slot) {
@@ -182,7 +165,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOCKING) return skip("does not want the lock");
             if (memory.locked) return skip("another thread holds the lock");
-            return to(self.at(Place.READING_COUNT_AGAIN)).write(memory.locked(true));
+            return to(self.at(Place.READING_COUNT_AGAIN)).write(memory.with(Memory::locked, true));
         }
     }
 
@@ -213,7 +196,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             int free = self.free - 1;
             var next = free == self.slot ? Place.PUTTING : Place.MAKING_WAY;
             return to(self.moving(next, self.slot, free, 0))
-                    .write(memory.with(self.free, memory.at(free)));
+                    .write(memory.storing(self.free, memory.at(free)));
         }
     }
 
@@ -228,12 +211,13 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             }
             int count = 2 * self.count;
             if (self.slot == count) {
-                return to(self.at(Place.READING_COUNT_AGAIN)).write(memory.counting(count));
+                return to(self.at(Place.READING_COUNT_AGAIN))
+                        .write(memory.with(Memory::count, count));
             }
             int key = memory.at(self.slot);
             int next = self.place == Place.GATHERING ? self.slot - 1 : self.slot + 1;
             return to(self.moving(self.place, next, self.free, key))
-                    .write(memory.with(self.slot, 0));
+                    .write(memory.storing(self.slot, 0));
         }
     }
 
@@ -246,7 +230,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             boolean gathers = self.place == Place.GATHERING;
             int slot = gathers ? self.free - 1 : Math.max(self.free, home);
             return to(self.moving(self.place, self.slot, gathers ? slot : slot + 1, 0))
-                    .write(memory.with(slot, self.carried));
+                    .write(memory.storing(slot, self.carried));
         }
     }
 
@@ -255,7 +239,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.PUTTING) return skip("has nowhere to put its key");
-            return to(self.added()).write(memory.with(self.slot, self.key));
+            return to(self.added()).write(memory.storing(self.slot, self.key));
         }
     }
 
@@ -264,7 +248,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.UNLOCKING) return skip("is not about to unlock");
-            return to(self.next(bounds.keys())).write(memory.locked(false));
+            return to(self.next(bounds.keys())).write(memory.with(Memory::locked, false));
         }
     }
 
@@ -307,7 +291,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record InOrder(Memory memory) implements Invariant {
         @Override
         public boolean holds() {
-            var keys = memory.slots.stream().filter(key -> key != 0).toList();
+            var keys = filter(memory.slots, key -> key != 0);
             return memory.locked || keys.equals(keys.stream().distinct().sorted().toList());
         }
     }

@@ -1,14 +1,14 @@
 package dev.ironwright.samples.paxos;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.paxos.Paxos.Value;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /// The specification of consensus: one proposed value is chosen, and only that value is
 /// learned.
@@ -28,18 +28,12 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
 
         /// The learners by number.
         public List<Integer> numbers() {
-            return IntStream.range(0, learners).boxed().toList();
+            return range(0, learners - 1);
         }
     }
 
     /// The chosen value, and the value that each learner has learned.
-    public record Consensus(Set<Value> chosen, List<Optional<Value>> learned) {
-
-        public Consensus {
-            chosen = Set.copyOf(chosen);
-            learned = List.copyOf(learned);
-        }
-    }
+    public record Consensus(Set<Value> chosen, List<Optional<Value>> learned) {}
 
     @Override
     public Setup setup(Bounds bounds) {
@@ -62,8 +56,7 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         public Outcome<Consensus> step(Consensus all) {
             if (all.chosen.isEmpty()) return skip("nothing is chosen");
             if (all.learned.get(learner).isPresent()) return skip("has learned it");
-            var learned = new ArrayList<>(all.learned);
-            learned.set(learner, all.chosen.stream().findFirst());
+            var learned = replace(all.learned, learner, all.chosen.stream().findFirst());
             return to(new Consensus(all.chosen, learned));
         }
     }

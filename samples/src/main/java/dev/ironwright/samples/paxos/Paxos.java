@@ -1,5 +1,7 @@
 package dev.ironwright.samples.paxos;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.Comparator;
@@ -56,11 +58,8 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     /// @param newest the latest vote reported in their promises
     /// @param proposed whether it has proposed a value in this ballot
     public record Proposer(
-            Value wants,
-            int ballot,
-            Set<HostId> promised,
-            Optional<Vote> newest,
-            boolean proposed) {
+            Value wants, int ballot, Set<HostId> promised, Optional<Vote> newest, boolean proposed)
+            implements Copyable<Proposer> {
 
         int next(HostId self, Bounds bounds) {
             return ballot == 0 ? self.index() + 1 : ballot + bounds.proposers();
@@ -76,10 +75,6 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
                             .flatMap(Optional::stream)
                             .max(Comparator.comparingInt(Vote::ballot));
             return new Proposer(wants, ballot, plus(promised, acceptor), newer, proposed);
-        }
-
-        Proposer proposing() {
-            return new Proposer(wants, ballot, promised, newest, true);
         }
     }
 
@@ -144,7 +139,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
                     .map(Cast::vote)
                     .filter(v -> cast.stream().filter(c -> c.vote().equals(v)).count() >= majority)
                     .map(Vote::value)
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toUnmodifiableSet());
         }
 
         /// The newest vote of this acceptor before this ballot.
@@ -177,11 +172,6 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
     private static Proposer proposer(int index) {
         return new Proposer(Value.values()[index], 0, Set.of(), Optional.empty(), false);
-    }
-
-    private static <E> Set<E> plus(Set<E> set, E element) {
-        return Stream.concat(set.stream(), Stream.of(element))
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static int majority(Local at) {
@@ -228,7 +218,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             if (self.proposed) return skip("has proposed");
             if (self.promised.size() < majority(at)) return skip("no majority has promised");
             var value = self.newest.map(Vote::value).orElse(self.wants);
-            return to(self.proposing())
+            return to(self.with(Proposer::proposed, true))
                     .broadcast(at.hosts(Acceptor.class), new Accept(self.ballot, value));
         }
     }

@@ -1,13 +1,12 @@
 package dev.ironwright.samples.paxosproof;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A small model of single-decree Paxos with an inductive invariant.
 ///
@@ -24,19 +23,14 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             @Default("3") @Range(min = 2, max = 3) int acceptors,
             @Default("2") @Range(min = 1, max = 4) int lastBallot) {
 
-        /// The ballots.
-        public Stream<Integer> numbers() {
-            return IntStream.rangeClosed(1, lastBallot).boxed();
-        }
-
         /// The ballots, of which the first has number 1.
         public List<Integer> ballots() {
-            return numbers().toList();
+            return range(1, lastBallot);
         }
 
         /// The possible values of an acceptor's promise: a ballot, or 0.
         public List<Integer> promises() {
-            return Stream.concat(Stream.of(0), numbers()).toList();
+            return range(0, lastBallot);
         }
     }
 
@@ -55,18 +49,14 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     /// @param newest the latest vote reported in their promises
     /// @param proposed the value that it proposed, if any
     public record Proposer(
-            @In("acceptors") Set<HostId> promised,
-            Optional<Vote> newest,
-            Optional<Value> proposed) {
+            @In("acceptors") Set<HostId> promised, Optional<Vote> newest, Optional<Value> proposed)
+            implements Copyable<Proposer> {
 
         Proposer hearing(HostId acceptor, Optional<Vote> vote) {
             boolean newer =
                     vote.isPresent()
                             && (newest.isEmpty() || vote.get().ballot > newest.get().ballot);
-            var all =
-                    Stream.concat(promised.stream(), Stream.of(acceptor))
-                            .collect(Collectors.toUnmodifiableSet());
-            return new Proposer(all, newer ? vote : newest, proposed);
+            return new Proposer(plus(promised, acceptor), newer ? vote : newest, proposed);
         }
     }
 
@@ -147,7 +137,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             if (self.newest.isPresent() && self.newest.get().value != value) {
                 return skip("was told of a vote for another value");
             }
-            return to(new Proposer(self.promised, self.newest, Optional.of(value)))
+            return to(self.with(Proposer::proposed, Optional.of(value)))
                     .broadcast(at.hosts(Acceptor.class), new Accept(ballotOf(at.self()), value));
         }
     }

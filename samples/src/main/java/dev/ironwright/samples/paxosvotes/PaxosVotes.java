@@ -1,14 +1,13 @@
 package dev.ironwright.samples.paxosvotes;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Single-decree Paxos as specified in Lamport's Paxos.tla.
 ///
@@ -25,12 +24,12 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
         /// The ballots, of which the first has number 0.
         public List<Integer> ballots() {
-            return IntStream.rangeClosed(0, maxBallot).boxed().toList();
+            return range(0, maxBallot);
         }
 
         /// The values that can be proposed.
         public List<Value> proposals() {
-            return IntStream.rangeClosed(1, values).mapToObj(Value::new).toList();
+            return map(range(1, values), Value::new);
         }
 
         boolean isQuorum(long acceptors) {
@@ -51,19 +50,13 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
     /// @param maxBal the highest ballot that it has joined, or -1
     /// @param maxVBal the highest ballot in which it has voted, or -1
     /// @param maxVal the value of that vote
-    public record Acceptor(int maxBal, int maxVBal, Optional<Value> maxVal) {}
+    public record Acceptor(int maxBal, int maxVBal, Optional<Value> maxVal)
+            implements Copyable<Acceptor> {}
 
     /// Proposes at most one value in each ballot.
     ///
     /// @param proposed the ballots in which it has proposed a value
-    public record Leader(Set<Integer> proposed) {
-
-        Leader proposing(int ballot) {
-            return new Leader(
-                    Stream.concat(proposed.stream(), Stream.of(ballot))
-                            .collect(Collectors.toUnmodifiableSet()));
-        }
-    }
+    public record Leader(Set<Integer> proposed) {}
 
     /// The Paxos messages, named as in Lamport's specification.
     public sealed interface Vote extends Message {}
@@ -107,7 +100,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         public Outcome<Acceptor> step(Acceptor self, Packet<OneA> in, Local at) {
             int ballot = in.message().ballot();
             if (ballot <= self.maxBal) return skip("takes part in this ballot or a later one");
-            return to(new Acceptor(ballot, self.maxVBal, self.maxVal))
+            return to(self.with(Acceptor::maxBal, ballot))
                     .send(in.source(), new OneB(ballot, self.maxVBal, self.maxVal));
         }
     }
@@ -127,7 +120,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
             if (self.proposed.contains(ballot)) return skip("has proposed in this ballot");
             if (!bounds.isQuorum(in.size())) return skip("no quorum takes part");
             if (!isFree(in) && !isForced(in)) return skip("no quorum shows this value safe");
-            return to(self.proposing(ballot))
+            return to(new Leader(plus(self.proposed, ballot)))
                     .broadcast(at.hosts(Acceptor.class), new TwoA(ballot, value));
         }
 

@@ -1,8 +1,9 @@
 package dev.ironwright.samples.peterson;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// Peterson's mutual exclusion algorithm for two processes with shared memory.
@@ -38,18 +39,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     ///
     /// @param flags whether each process wants to enter
     /// @param turn the process with priority when both want to enter
-    public record Memory(List<Boolean> flags, int turn) {
-
-        public Memory {
-            flags = List.copyOf(flags);
-        }
-
-        Memory withFlag(int process, boolean up) {
-            var changed = new ArrayList<>(flags);
-            changed.set(process, up);
-            return new Memory(changed, turn);
-        }
-    }
+    public record Memory(List<Boolean> flags, int turn) implements Copyable<Memory> {}
 
     @Override
     public Setup setup(Bounds bounds) {
@@ -82,7 +72,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.RAISING_FLAG) return skip("is not about to raise its flag");
             return to(new Contender(Place.LETTING_THE_OTHER_GO))
-                    .write(memory.withFlag(at.index(), true));
+                    .write(memory.with(Memory::flags, replace(memory.flags, at.index(), true)));
         }
     }
 
@@ -92,7 +82,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.LETTING_THE_OTHER_GO) return skip("is not that polite now");
             return to(new Contender(Place.WAITING))
-                    .write(new Memory(memory.flags, at.next().index()));
+                    .write(memory.with(Memory::turn, at.next().index()));
         }
     }
 
@@ -122,7 +112,8 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.LOWERING_FLAG) return skip("is not about to lower its flag");
-            return to(new Contender(Place.RESTING)).write(memory.withFlag(at.index(), false));
+            return to(new Contender(Place.RESTING))
+                    .write(memory.with(Memory::flags, replace(memory.flags, at.index(), false)));
         }
     }
 

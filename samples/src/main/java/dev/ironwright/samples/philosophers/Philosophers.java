@@ -1,8 +1,9 @@
 package dev.ironwright.samples.philosophers;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -63,18 +64,12 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
     public record Table(List<Integer> holders) {
         static final int FREE = -1;
 
-        public Table {
-            holders = List.copyOf(holders);
-        }
-
         boolean isFree(int fork) {
             return holders.get(fork) == FREE;
         }
 
-        Table with(int fork, int holder) {
-            var changed = new ArrayList<>(holders);
-            changed.set(fork, holder);
-            return new Table(changed);
+        Table assign(int fork, int holder) {
+            return new Table(replace(holders, fork, holder));
         }
     }
 
@@ -99,7 +94,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
             int fork = bounds.first(at.index());
             if (self.forks != 0) return skip("has a fork");
             if (!table.isFree(fork)) return skip("the first fork is taken");
-            return to(new Philosopher(1)).write(table.with(fork, at.index()));
+            return to(new Philosopher(1)).write(table.assign(fork, at.index()));
         }
     }
 
@@ -110,7 +105,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
             int fork = bounds.second(at.index());
             if (self.forks != 1) return skip("does not wait for a second fork");
             if (!table.isFree(fork)) return skip("the second fork is taken");
-            return to(new Philosopher(2)).write(table.with(fork, at.index()));
+            return to(new Philosopher(2)).write(table.assign(fork, at.index()));
         }
     }
 
@@ -121,8 +116,8 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
             if (self.forks != 2) return skip("does not eat");
             return to(new Philosopher(0))
                     .write(
-                            table.with(bounds.first(at.index()), Table.FREE)
-                                    .with(bounds.second(at.index()), Table.FREE));
+                            table.assign(bounds.first(at.index()), Table.FREE)
+                                    .assign(bounds.second(at.index()), Table.FREE));
         }
     }
 

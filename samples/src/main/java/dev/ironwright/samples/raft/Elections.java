@@ -5,6 +5,8 @@ import dev.ironwright.samples.raft.RaftMessage.RequestVote;
 import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 import dev.ironwright.samples.raft.Server.Part;
 
+import java.util.Optional;
+
 /// The leader election actions of Raft.
 interface Elections {
 
@@ -35,7 +37,8 @@ interface Elections {
             if (isOutdated(ask, now.log())) {
                 return now.equals(self) ? skip("has the better log") : to(now);
             }
-            return to(now.votingFor(in.source())).send(in.source(), new VoteGranted(now.term()));
+            return to(now.with(Server::votedFor, Optional.of(in.source())))
+                    .send(in.source(), new VoteGranted(now.term()));
         }
 
         private static boolean isOutdated(RequestVote ask, Log log) {
@@ -51,7 +54,7 @@ interface Elections {
             if (self.part() != Part.CANDIDATE) return skip("is no candidate");
             int votes = in.sources(vote -> vote.term() == self.term()).size();
             if (!Raft.isMajority(votes, at)) return skip("no majority has voted for it");
-            return Replication.announcing(self.leading(), at);
+            return Replication.announcing(self.with(Server::part, Part.LEADER), at);
         }
     }
 }

@@ -1,10 +1,11 @@
 package dev.ironwright.samples.raft;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.HostId;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The log of a Raft server, indexed from 1.
 public record Log(List<Entry> entries) {
@@ -27,10 +28,6 @@ public record Log(List<Entry> entries) {
     public record Entry(int term, Command command) {}
 
     static final Log EMPTY = new Log(List.of());
-
-    public Log {
-        entries = List.copyOf(entries);
-    }
 
     int size() {
         return entries.size();
@@ -61,12 +58,12 @@ public record Log(List<Entry> entries) {
     }
 
     Log plus(Entry entry) {
-        return new Log(Stream.concat(entries.stream(), Stream.of(entry)).toList());
+        return new Log(append(entries, entry));
     }
 
     /// Returns the prefix that ends at an index.
     Log upTo(int index) {
-        return new Log(entries.subList(0, index));
+        return new Log(List.copyOf(entries.subList(0, index)));
     }
 
     /// Returns true if both logs have the same prefix up to an index.

@@ -1,9 +1,10 @@
 package dev.ironwright.samples.raft;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// The Raft consensus algorithm: leader election, log replication and restarts.
 ///
@@ -31,7 +32,7 @@ public final class Raft
 
         /// The log indexes, from 1.
         public List<Integer> indexes() {
-            return IntStream.rangeClosed(1, entries).boxed().toList();
+            return range(1, entries);
         }
 
         /// True when an entry can be committed and a follower hear of it.

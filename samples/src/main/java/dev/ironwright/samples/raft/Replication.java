@@ -5,6 +5,7 @@ import dev.ironwright.samples.raft.Log.Command;
 import dev.ironwright.samples.raft.Log.Entry;
 import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 import dev.ironwright.samples.raft.RaftMessage.Appended;
+import dev.ironwright.samples.raft.Server.Part;
 
 /// The log replication and commit actions of Raft.
 interface Replication {
@@ -29,7 +30,7 @@ interface Replication {
             if (!self.leads()) return skip("does not lead");
             if (self.log().size() == bounds.entries()) return skip("the log has no place left");
             var entry = new Entry(self.term(), Command.of(at.self()));
-            return announcing(self.with(self.log().plus(entry)), at);
+            return announcing(self.with(Server::log, self.log().plus(entry)), at);
         }
     }
 
@@ -41,12 +42,14 @@ interface Replication {
             var append = in.message();
             if (append.term() < self.term()) return skip("has heard of a newer term");
             if (self.leads(append.term())) return skip("leads this term");
-            var now = self.hearing(append.term()).following();
+            var now = self.hearing(append.term()).with(Server::part, Part.FOLLOWER);
             if (!now.log().has(append.previous(), append.previousTerm())) {
                 return now.equals(self) ? skip("does not have the entry before") : to(now);
             }
             int known = Math.min(append.commitIndex(), append.last());
-            var next = copying(now, append).committing(Math.max(now.commitIndex(), known));
+            var next =
+                    copying(now, append)
+                            .with(Server::commitIndex, Math.max(now.commitIndex(), known));
             if (append.entry().isPresent()) {
                 return to(next).send(in.source(), new Appended(next.term(), append.last()));
             }
@@ -56,7 +59,7 @@ interface Replication {
         private static Server copying(Server self, AppendEntries append) {
             if (self.hasEntryOf(append)) return self;
             var before = self.log().upTo(append.previous());
-            return self.with(before.plus(append.entry().orElseThrow()));
+            return self.with(Server::log, before.plus(append.entry().orElseThrow()));
         }
     }
 
@@ -76,7 +79,7 @@ interface Replication {
             if (self.log().termAt(index) < self.term()) return skip("it is of an older term");
             int copies = in.sources(copied -> copied.term() == self.term()).size();
             if (!Raft.isMajority(copies, at)) return skip("no majority has it");
-            return announcing(self.committing(index), at);
+            return announcing(self.with(Server::commitIndex, index), at);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.samples.raft;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 
@@ -10,7 +11,8 @@ import java.util.Optional;
 /// @param term the highest term that it has seen
 /// @param votedFor the candidate that it voted for in that term
 /// @param commitIndex the highest log index known to be committed
-public record Server(int term, Optional<HostId> votedFor, Log log, Part part, int commitIndex) {
+public record Server(int term, Optional<HostId> votedFor, Log log, Part part, int commitIndex)
+        implements Copyable<Server> {
 
     /// A server's role in its current term.
     public enum Part {
@@ -37,26 +39,6 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
 
     Server standing(HostId self) {
         return new Server(term + 1, Optional.of(self), log, Part.CANDIDATE, commitIndex);
-    }
-
-    Server votingFor(HostId candidate) {
-        return new Server(term, Optional.of(candidate), log, part, commitIndex);
-    }
-
-    Server leading() {
-        return new Server(term, votedFor, log, Part.LEADER, commitIndex);
-    }
-
-    Server following() {
-        return new Server(term, votedFor, log, Part.FOLLOWER, commitIndex);
-    }
-
-    Server with(Log other) {
-        return new Server(term, votedFor, other, part, commitIndex);
-    }
-
-    Server committing(int index) {
-        return new Server(term, votedFor, log, part, index);
     }
 
     Server restarted() {

@@ -1,6 +1,9 @@
 package dev.ironwright.samples.raftelection;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Exploring;
 import dev.ironwright.protocols.Final;
@@ -22,7 +25,6 @@ import dev.ironwright.protocols.Triggered;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /// Raft's leader election, without logs: each server votes at most once in a term, and a candidate
 /// with a majority of the votes becomes the leader.
@@ -44,11 +46,8 @@ public final class RaftElection implements Protocol<RaftElection.Bounds> {
     /// The state of a server.
     ///
     /// @param votes the servers that have voted for this one in its current term
-    public record Server(int term, Role role, Optional<HostId> votedFor, Set<HostId> votes) {
-        public Server {
-            votes = Set.copyOf(votes);
-        }
-    }
+    public record Server(int term, Role role, Optional<HostId> votedFor, Set<HostId> votes)
+            implements Copyable<Server> {}
 
     /// A candidate asks for a vote.
     public record RequestVote(int term) implements Message {}
@@ -94,9 +93,7 @@ public final class RaftElection implements Protocol<RaftElection.Bounds> {
         public Outcome<Server> step(Server self, Packet<Vote> in, Local at) {
             if (self.role != Role.CANDIDATE) return skip("is not a candidate");
             if (in.message().term() != self.term) return skip("the vote is for another term");
-            var votes = new TreeSet<>(self.votes);
-            votes.add(in.source());
-            return to(new Server(self.term, self.role, self.votedFor, votes));
+            return to(self.with(Server::votes, plus(self.votes, in.source())));
         }
     }
 
@@ -107,7 +104,7 @@ public final class RaftElection implements Protocol<RaftElection.Bounds> {
         public Outcome<Server> step(Server self, Local at) {
             if (self.role != Role.CANDIDATE) return skip("is not a candidate");
             if (2 * self.votes.size() <= at.role().size()) return skip("has no majority");
-            return to(new Server(self.term, Role.LEADER, self.votedFor, self.votes));
+            return to(self.with(Server::role, Role.LEADER));
         }
     }
 

@@ -1,12 +1,11 @@
 package dev.ironwright.samples.readerswriters;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.*;
 
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /// A readers-writers lock with a FIFO queue: readers share access, and a writer is exclusive.
 ///
@@ -19,7 +18,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
 
         /// The actors by number, from 1.
         public List<Integer> everybody() {
-            return IntStream.rangeClosed(1, actors).boxed().toList();
+            return range(1, actors);
         }
     }
 
@@ -33,30 +32,12 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
     public record Request(Wish wish, int actor) {}
 
     /// The lock's state: the active readers and writers, and the queue of requests.
-    public record Resource(
-            ImmutableSortedSet<Integer> readers,
-            ImmutableSortedSet<Integer> writers,
-            List<Request> waiting) {
-
-        public Resource {
-            waiting = List.copyOf(waiting);
-        }
-    }
-
-    private static ImmutableSortedSet<Integer> plus(ImmutableSortedSet<Integer> set, int actor) {
-        return ImmutableSortedSet.<Integer>naturalOrder().addAll(set).add(actor).build();
-    }
-
-    private static ImmutableSortedSet<Integer> minus(ImmutableSortedSet<Integer> set, int actor) {
-        return set.stream()
-                .filter(each -> each != actor)
-                .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compare));
-    }
+    public record Resource(Set<Integer> readers, Set<Integer> writers, List<Request> waiting)
+            implements Copyable<Resource> {}
 
     @Override
     public Setup setup(Bounds bounds) {
-        var nobody = ImmutableSortedSet.<Integer>of();
-        return new Setup().shared(new Resource(nobody, nobody, List.of()));
+        return new Setup().shared(new Resource(Set.of(), Set.of(), List.of()));
     }
 
     /// An actor queues up, to read or to write.
@@ -65,8 +46,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         public Outcome<Resource> step(Resource self) {
             var request = new Request(wish, actor);
             if (self.waiting.contains(request)) return skip("waits for that already");
-            var longer = Stream.concat(self.waiting.stream(), Stream.of(request)).toList();
-            return to(new Resource(self.readers, self.writers, longer));
+            return to(self.with(Resource::waiting, append(self.waiting, request)));
         }
     }
 
@@ -77,7 +57,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
             if (self.waiting.isEmpty()) return skip("nobody waits");
             if (!self.writers.isEmpty()) return skip("somebody writes");
             var first = self.waiting.getFirst();
-            var others = self.waiting.subList(1, self.waiting.size());
+            var others = tail(self.waiting);
             if (first.wish() == Wish.READ) {
                 return to(new Resource(plus(self.readers, first.actor()), self.writers, others));
             }
@@ -91,10 +71,10 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         @Override
         public Outcome<Resource> step(Resource self) {
             if (self.readers.contains(actor)) {
-                return to(new Resource(minus(self.readers, actor), self.writers, self.waiting));
+                return to(self.with(Resource::readers, minus(self.readers, actor)));
             }
             if (!self.writers.contains(actor)) return skip("neither reads nor writes");
-            return to(new Resource(self.readers, minus(self.writers, actor), self.waiting));
+            return to(self.with(Resource::writers, minus(self.writers, actor)));
         }
     }
 

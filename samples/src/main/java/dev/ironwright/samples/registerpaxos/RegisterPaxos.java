@@ -1,7 +1,6 @@
 package dev.ironwright.samples.registerpaxos;
 
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.history.History;
@@ -10,8 +9,9 @@ import dev.ironwright.protocols.history.Register;
 import dev.ironwright.protocols.history.Sequential;
 
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 
 /// A write-once register replicated with Paxos and checked for linearizability.
 ///
@@ -52,20 +52,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     /// @param prepared the servers that have promised, with their last votes
     /// @param acceptors the servers that have accepted the proposal
     public record Attempt(
-            Proposal proposal,
-            ImmutableSortedMap<HostId, Optional<Vote>> prepared,
-            ImmutableSortedSet<HostId> acceptors) {
-
-        Attempt withPart(HostId server, Optional<Vote> accepted) {
-            var more = new TreeMap<>(prepared);
-            more.put(server, accepted);
-            return new Attempt(proposal, ImmutableSortedMap.copyOfSorted(more), acceptors);
-        }
-
-        Attempt withAcceptor(HostId server) {
-            var more = ImmutableSortedSet.<HostId>naturalOrder().addAll(acceptors).add(server);
-            return new Attempt(proposal, prepared, more.build());
-        }
+            Proposal proposal, Map<HostId, Optional<Vote>> prepared, Set<HostId> acceptors)
+            implements Copyable<Attempt> {
 
         /// Returns the proposal of the highest reported ballot, or otherwise this server's own.
         Proposal safe() {
@@ -75,10 +63,6 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
                     .map(Vote::proposal)
                     .orElse(proposal);
         }
-
-        Attempt proposing(Proposal chosen) {
-            return new Attempt(chosen, prepared, acceptors);
-        }
     }
 
     /// A replica, which acts as proposer, acceptor and learner.
@@ -87,7 +71,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     /// @param attempt its own ballot; it starts at most one
     /// @param accepted its last vote, or the decision once known
     public record Server(
-            Ballot ballot, Optional<Attempt> attempt, Optional<Vote> accepted, boolean decided) {}
+            Ballot ballot, Optional<Attempt> attempt, Optional<Vote> accepted, boolean decided)
+            implements Copyable<Server> {}
 
     /// A client that writes once and then reads.
     ///
@@ -214,8 +199,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             var attempt =
                     new Attempt(
                             new Proposal(put.request(), in.source(), put.value()),
-                            ImmutableSortedMap.of(at.self(), self.accepted),
-                            ImmutableSortedSet.of());
+                            Map.of(at.self(), self.accepted),
+                            Set.of());
             return to(new Server(ballot, Optional.of(attempt), self.accepted, false))
                     .broadcast(at.peers(), new Prepare(ballot));
         }
@@ -228,7 +213,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             var ballot = in.message().ballot();
             if (self.decided) return skip("knows the decision");
             if (self.ballot.compareTo(ballot) >= 0) return skip("has heard of this or a greater");
-            return to(new Server(ballot, self.attempt, self.accepted, false))
+            return to(self.with(Server::ballot, ballot))
                     .send(in.source(), new Prepared(ballot, self.accepted));
         }
     }
@@ -239,11 +224,17 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Outcome<Server> step(Server self, Packet<Prepared> in, Local at) {
             if (self.decided) return skip("knows the decision");
             if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is over");
-            var attempt = self.attempt.orElseThrow().withPart(in.source(), in.message().accepted());
+            var attempt = self.attempt.orElseThrow();
+            attempt =
+                    attempt.with(
+                            Attempt::prepared,
+                            put(attempt.prepared, in.source(), in.message().accepted()));
             if (!isMajority(attempt.prepared().size(), at)) {
-                return to(new Server(self.ballot, Optional.of(attempt), self.accepted, false));
+                return to(self.with(Server::attempt, Optional.of(attempt)));
             }
-            var chosen = attempt.proposing(attempt.safe()).withAcceptor(at.self());
+            var chosen =
+                    new Attempt(
+                            attempt.safe(), attempt.prepared, plus(attempt.acceptors, at.self()));
             var vote = new Vote(self.ballot, chosen.proposal());
             return to(new Server(self.ballot, Optional.of(chosen), Optional.of(vote), false))
                     .broadcast(at.peers(), new Accept(vote));
@@ -268,9 +259,10 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Outcome<Server> step(Server self, Packet<Accepted> in, Local at) {
             if (self.decided) return skip("knows the decision");
             if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is over");
-            var attempt = self.attempt.orElseThrow().withAcceptor(in.source());
+            var attempt = self.attempt.orElseThrow();
+            attempt = attempt.with(Attempt::acceptors, plus(attempt.acceptors, in.source()));
             if (!isMajority(attempt.acceptors().size(), at)) {
-                return to(new Server(self.ballot, Optional.of(attempt), self.accepted, false));
+                return to(self.with(Server::attempt, Optional.of(attempt)));
             }
             var proposal = attempt.proposal();
             return to(new Server(self.ballot, Optional.of(attempt), self.accepted, true))

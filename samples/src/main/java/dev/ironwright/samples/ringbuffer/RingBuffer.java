@@ -1,8 +1,9 @@
 package dev.ironwright.samples.ringbuffer;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -29,14 +30,8 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     /// @param writing whether each slot is being written
     /// @param claimed the last sequence number claimed by a writer
     /// @param read the last sequence number consumed by each reader
-    public record Ring(
-            List<Integer> places, List<Boolean> writing, int claimed, List<Integer> read) {
-
-        public Ring {
-            places = List.copyOf(places);
-            writing = List.copyOf(writing);
-            read = List.copyOf(read);
-        }
+    public record Ring(List<Integer> places, List<Boolean> writing, int claimed, List<Integer> read)
+            implements Copyable<Ring> {
 
         int place(int number) {
             return (number - 1) % places.size();
@@ -45,25 +40,19 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         /// After a writer has claimed the next number.
         Ring claiming() {
             int next = claimed + 1;
-            return new Ring(places, with(writing, place(next), true), next, read);
+            return new Ring(places, replace(writing, place(next), true), next, read);
         }
 
         /// After this number was written.
         Ring published(int number) {
             int place = place(number);
             return new Ring(
-                    with(places, place, number), with(writing, place, false), claimed, read);
+                    replace(places, place, number), replace(writing, place, false), claimed, read);
         }
 
         /// After a reader has read its next number.
         Ring reading(int reader) {
-            return new Ring(places, writing, claimed, with(read, reader, read.get(reader) + 1));
-        }
-
-        private static <T> List<T> with(List<T> list, int place, T value) {
-            var changed = new ArrayList<>(list);
-            changed.set(place, value);
-            return changed;
+            return with(Ring::read, replace(read, reader, read.get(reader) + 1));
         }
     }
 

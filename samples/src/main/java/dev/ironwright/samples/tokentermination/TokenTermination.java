@@ -1,5 +1,7 @@
 package dev.ironwright.samples.tokentermination;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
 
         /// The nodes by number.
         public List<Integer> ring() {
-            return IntStream.range(0, nodes).boxed().toList();
+            return range(0, nodes - 1);
         }
     }
 
@@ -40,20 +42,14 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
     ///
     /// @param token the node that has the token
     /// @param color the color of the token
-    public record Ring(List<Node> nodes, int token, Color color) {
-
-        public Ring {
-            nodes = List.copyOf(nodes);
-        }
+    public record Ring(List<Node> nodes, int token, Color color) implements Copyable<Ring> {
 
         Node at(int node) {
             return nodes.get(node);
         }
 
-        Ring with(int node, boolean active, Color painted) {
-            var changed = new ArrayList<>(nodes);
-            changed.set(node, new Node(active, painted));
-            return new Ring(changed, token, color);
+        Ring setting(int node, boolean active, Color painted) {
+            return with(Ring::nodes, replace(nodes, node, new Node(active, painted)));
         }
 
         boolean sawTermination() {
@@ -89,8 +85,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
                                 bounds.ring().stream()
                                         .map(token -> new Ring(nodes, token, Color.BLACK)))
                         .toList();
-        var ring =
-                new Setup().shared(starts.getFirst(), starts.subList(1, starts.size()).toArray());
+        var ring = new Setup().shared(starts);
         return bounds.fair ? ring.weaklyFair(InitiateProbe.class, PassToken.class) : ring;
     }
 
@@ -98,12 +93,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
     private static Stream<List<Node>> rings(int nodes) {
         return nodes == 0
                 ? Stream.of(List.of())
-                : rings(nodes - 1)
-                        .flatMap(ring ->
-                                anyNode()
-                                        .map(node ->
-                                                Stream.concat(ring.stream(), Stream.of(node))
-                                                        .toList()));
+                : rings(nodes - 1).flatMap(ring -> anyNode().map(node -> append(ring, node)));
     }
 
     private static Stream<Node> anyNode() {
@@ -118,7 +108,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             if (ring.token != 0) return skip("the token is on its way");
             if (reason == Reason.NODE_IS_DONE) return skip("that is no reason to start again");
             if (!reason.appliesTo(ring)) return skip("this is not the reason");
-            var white = ring.with(0, ring.at(0).active(), Color.WHITE);
+            var white = ring.setting(0, ring.at(0).active(), Color.WHITE);
             return to(new Ring(white.nodes, ring.nodes.size() - 1, Color.WHITE));
         }
     }
@@ -131,7 +121,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             if (node == 0) return skip("node 0 does not pass the token but judges it");
             if (ring.token != node) return skip("does not have the token");
             if (!reason.appliesTo(ring)) return skip("this is not the reason");
-            var white = ring.with(node, self.active(), Color.WHITE);
+            var white = ring.setting(node, self.active(), Color.WHITE);
             var color = self.color() == Color.BLACK ? Color.BLACK : ring.color;
             return to(new Ring(white.nodes, node - 1, color));
         }
@@ -146,8 +136,8 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             if (node == receiver) return skip("nobody writes to itself");
             if (!self.active()) return skip("is not active");
             return to(
-                    ring.with(receiver, true, ring.at(receiver).color())
-                            .with(node, true, receiver > node ? Color.BLACK : self.color()));
+                    ring.setting(receiver, true, ring.at(receiver).color())
+                            .setting(node, true, receiver > node ? Color.BLACK : self.color()));
         }
     }
 
@@ -156,7 +146,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             if (!ring.at(node).active()) return skip("is not active");
-            return to(ring.with(node, false, ring.at(node).color()));
+            return to(ring.setting(node, false, ring.at(node).color()));
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.ironwright.samples.transactioncommit;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Lamport's TCommit specification: resource managers either all commit or all abort.
 ///
@@ -18,7 +18,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
 
         /// The resource managers by number.
         public List<Integer> managers() {
-            return IntStream.range(0, resourceManagers).boxed().toList();
+            return range(0, resourceManagers - 1);
         }
     }
 
@@ -33,22 +33,12 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
     /// The states of all resource managers.
     public record Transaction(List<Stage> stages) {
 
-        public Transaction {
-            stages = List.copyOf(stages);
-        }
-
         Stage of(int manager) {
             return stages.get(manager);
         }
 
         boolean canCommit() {
             return !stages.contains(Stage.WORKING) && !stages.contains(Stage.ABORTED);
-        }
-
-        Transaction with(int manager, Stage stage) {
-            var changed = new ArrayList<>(stages);
-            changed.set(manager, stage);
-            return new Transaction(changed);
         }
     }
 
@@ -65,7 +55,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         @Override
         public Outcome<Transaction> step(Transaction all) {
             if (all.of(manager) != Stage.WORKING) return skip("is not working any more");
-            return to(all.with(manager, Stage.PREPARED));
+            return to(new Transaction(replace(all.stages, manager, Stage.PREPARED)));
         }
     }
 
@@ -75,7 +65,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         public Outcome<Transaction> step(Transaction all) {
             if (all.of(manager) != Stage.PREPARED) return skip("is not prepared");
             if (!all.canCommit()) return skip("somebody is not prepared");
-            return to(all.with(manager, Stage.COMMITTED));
+            return to(new Transaction(replace(all.stages, manager, Stage.COMMITTED)));
         }
     }
 
@@ -86,7 +76,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
             var stage = all.of(manager);
             if (stage != Stage.WORKING && stage != Stage.PREPARED) return skip("has finished");
             if (all.stages.contains(Stage.COMMITTED)) return skip("somebody has committed");
-            return to(all.with(manager, Stage.ABORTED));
+            return to(new Transaction(replace(all.stages, manager, Stage.ABORTED)));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.ironwright.samples.twophasecommit;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.Stage;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// The specification of atomic commitment: all resource managers commit, or none does.
 ///
@@ -18,19 +18,12 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
 
         /// The resource managers by number.
         public List<Integer> managers() {
-            return IntStream.range(0, resourceManagers).boxed().toList();
+            return range(0, resourceManagers - 1);
         }
     }
 
     /// The states of all resource managers.
-    public record Transaction(List<Stage> stages) {
-
-        Transaction with(int manager, Stage stage) {
-            var changed = new ArrayList<>(stages);
-            changed.set(manager, stage);
-            return new Transaction(List.copyOf(changed));
-        }
-    }
+    public record Transaction(List<Stage> stages) {}
 
     @Override
     public Setup setup(Bounds bounds) {
@@ -43,7 +36,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         @Override
         public Outcome<Transaction> step(Transaction all) {
             if (all.stages.get(manager) != Stage.WORKING) return skip("is not working any more");
-            return to(all.with(manager, Stage.PREPARED));
+            return to(new Transaction(replace(all.stages, manager, Stage.PREPARED)));
         }
     }
 
@@ -54,7 +47,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
             if (all.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
             if (all.stages.contains(Stage.WORKING)) return skip("somebody is still working");
             if (all.stages.contains(Stage.ABORTED)) return skip("somebody has aborted");
-            return to(all.with(manager, Stage.COMMITTED));
+            return to(new Transaction(replace(all.stages, manager, Stage.COMMITTED)));
         }
     }
 
@@ -64,7 +57,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         public Outcome<Transaction> step(Transaction all) {
             if (all.stages.get(manager) == Stage.ABORTED) return skip("has aborted");
             if (all.stages.contains(Stage.COMMITTED)) return skip("somebody has committed");
-            return to(all.with(manager, Stage.ABORTED));
+            return to(new Transaction(replace(all.stages, manager, Stage.ABORTED)));
         }
     }
 

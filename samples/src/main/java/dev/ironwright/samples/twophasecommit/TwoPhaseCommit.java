@@ -1,11 +1,11 @@
 package dev.ironwright.samples.twophasecommit;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Two-phase commit: resource managers either all commit a transaction or all abort it.
 ///
@@ -43,19 +43,8 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
     /// The coordinator of the transaction.
     ///
     /// @param prepared the resource managers known to be prepared
-    public record TransactionManager(Decision decision, Set<HostId> prepared) {
-
-        TransactionManager hearingOf(HostId manager) {
-            return new TransactionManager(
-                    decision,
-                    Stream.concat(prepared.stream(), Stream.of(manager))
-                            .collect(Collectors.toUnmodifiableSet()));
-        }
-
-        TransactionManager deciding(Decision made) {
-            return new TransactionManager(made, prepared);
-        }
-    }
+    public record TransactionManager(Decision decision, Set<HostId> prepared)
+            implements Copyable<TransactionManager> {}
 
     /// The messages of the protocol.
     public sealed interface TwoPhaseMessage extends Message {}
@@ -127,7 +116,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         public Outcome<TransactionManager> step(
                 TransactionManager self, Packet<Prepared> in, Local at) {
             if (self.decision != Decision.NONE) return skip("has decided");
-            return to(self.hearingOf(in.source()));
+            return to(self.with(TransactionManager::prepared, plus(self.prepared, in.source())));
         }
     }
 
@@ -138,7 +127,8 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
             if (self.decision != Decision.NONE) return skip("has decided");
             var all = at.hosts(ResourceManager.class);
             if (self.prepared.size() < all.size()) return skip("has not heard from all");
-            return to(self.deciding(Decision.COMMIT)).broadcast(all, new Commit());
+            return to(self.with(TransactionManager::decision, Decision.COMMIT))
+                    .broadcast(all, new Commit());
         }
     }
 
@@ -147,7 +137,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         @Override
         public Outcome<TransactionManager> step(TransactionManager self, Local at) {
             if (self.decision != Decision.NONE) return skip("has decided");
-            return to(self.deciding(Decision.ABORT))
+            return to(self.with(TransactionManager::decision, Decision.ABORT))
                     .broadcast(at.hosts(ResourceManager.class), new Abort());
         }
     }

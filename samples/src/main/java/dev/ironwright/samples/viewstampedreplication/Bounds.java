@@ -32,7 +32,7 @@ public record Bounds(
 
     /// The primary of this view: the replicas take turns.
     HostId primary(int view) {
-        return new HostId("replica", view % replicas);
+        return HostId.of(Replica.class, view % replicas);
     }
 
     /// Whether this replica leads the view that it is in.

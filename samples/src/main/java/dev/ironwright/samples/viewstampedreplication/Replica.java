@@ -1,7 +1,10 @@
 package dev.ironwright.samples.viewstampedreplication;
 
+import static dev.ironwright.protocols.Values.*;
+
+import dev.ironwright.protocols.Copyable;
+
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The state of a replica in Viewstamped Replication.
 ///
@@ -13,13 +16,10 @@ import java.util.stream.Stream;
 /// @param commit the op-number of the last operation known to be committed
 /// @param nonce the number of times that it has crashed
 public record Replica(
-        Status status, int view, int lastNormal, List<Operation> log, int commit, int nonce) {
+        Status status, int view, int lastNormal, List<Operation> log, int commit, int nonce)
+        implements Copyable<Replica> {
 
     static final Replica FIRST = new Replica(Status.NORMAL, 0, 0, List.of(), 0, 0);
-
-    public Replica {
-        log = List.copyOf(log);
-    }
 
     int opNumber() {
         return log.size();
@@ -51,18 +51,16 @@ public record Replica(
     }
 
     Replica appending(Operation operation) {
-        var longer = Stream.concat(log.stream(), Stream.of(operation)).toList();
-        return new Replica(status, view, lastNormal, longer, commit, nonce);
+        return with(Replica::log, append(log, operation));
     }
 
     /// Executes the operations up to this op-number, unless it has.
     Replica committing(int opNumber) {
-        int later = Math.max(commit, opNumber);
-        return new Replica(status, view, lastNormal, log, later, nonce);
+        return with(Replica::commit, Math.max(commit, opNumber));
     }
 
     Replica changingTo(int next) {
-        return new Replica(Status.VIEW_CHANGE, next, lastNormal, log, commit, nonce);
+        return with(Replica::status, Status.VIEW_CHANGE).with(Replica::view, next);
     }
 
     /// Takes part in this view, with the log of its primary. What it has executed stays executed.

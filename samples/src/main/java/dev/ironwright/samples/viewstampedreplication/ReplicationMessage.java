@@ -53,20 +53,10 @@ public sealed interface ReplicationMessage extends Message {
 
     /// Sends a replica's log to the new primary once a quorum supports the view change.
     record DoViewChange(int view, List<Operation> log, int lastNormal, int commit)
-            implements ToNewView {
-
-        public DoViewChange {
-            log = List.copyOf(log);
-        }
-    }
+            implements ToNewView {}
 
     /// Announces a new view and its initial log.
-    record StartView(int view, List<Operation> log, int commit) implements ReplicationMessage {
-
-        public StartView {
-            log = List.copyOf(log);
-        }
-    }
+    record StartView(int view, List<Operation> log, int commit) implements ReplicationMessage {}
 
     /// A restarted replica's request for the current state.
     record Recovery(int nonce) implements ReplicationMessage {}
@@ -76,22 +66,12 @@ public sealed interface ReplicationMessage extends Message {
             implements ReplicationMessage {}
 
     /// A log and how much of it is committed.
-    record Known(List<Operation> log, int commit) {
-
-        public Known {
-            log = List.copyOf(log);
-        }
-    }
+    record Known(List<Operation> log, int commit) {}
 
     /// Requests the log entries after an op-number, for state transfer.
     record GetState(int view, int after) implements ReplicationMessage {}
 
     /// Returns the log entries after an op-number, for state transfer.
     record NewState(int view, int after, List<Operation> rest, int commit)
-            implements ReplicationMessage {
-
-        public NewState {
-            rest = List.copyOf(rest);
-        }
-    }
+            implements ReplicationMessage {}
 }

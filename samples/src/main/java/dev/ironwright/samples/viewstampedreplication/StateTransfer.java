@@ -1,9 +1,11 @@
 package dev.ironwright.samples.viewstampedreplication;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
-import java.util.stream.Stream;
+import java.util.List;
 
 /// State transfer (section 5.2 of "Viewstamped Replication Revisited"): a lagging replica
 /// fetches the operations that it missed.
@@ -33,7 +35,7 @@ interface StateTransfer {
             if (!self.isNormal()) return skip("takes part in no view");
             if (ask.view() != self.view()) return skip("is in another view");
             if (ask.after() >= self.opNumber()) return skip("has no more than that");
-            var rest = self.log().subList(ask.after(), self.opNumber());
+            var rest = List.copyOf(self.log().subList(ask.after(), self.opNumber()));
             return to(self).send(
                             in.source(),
                             new NewState(self.view(), ask.after(), rest, self.commit()));
@@ -50,8 +52,8 @@ interface StateTransfer {
             if (state.view() < self.view()) return skip("is in a later view");
             int kept = state.view() == self.view() ? self.opNumber() : self.commit();
             if (state.after() != kept) return skip("does not follow on what it has");
-            var log = Stream.concat(self.log().stream().limit(kept), state.rest().stream());
-            return to(self.entering(state.view(), log.toList(), state.commit()));
+            var log = concat(self.log().subList(0, kept), state.rest());
+            return to(self.entering(state.view(), log, state.commit()));
         }
     }
 }

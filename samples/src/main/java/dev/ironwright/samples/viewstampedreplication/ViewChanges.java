@@ -1,5 +1,7 @@
 package dev.ironwright.samples.viewstampedreplication;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
@@ -95,13 +97,11 @@ interface ViewChanges {
             for (int i = 0; i < sent.size(); i++) {
                 var first = sent.get(i);
                 var later =
-                        sent.subList(i + 1, sent.size()).stream()
-                                .filter(it -> !it.source().equals(first.source()))
-                                .toList();
+                        filter(
+                                sent.subList(i + 1, sent.size()),
+                                it -> !it.source().equals(first.source()));
                 for (var rest : quorums(later, size - 1)) {
-                    var quorum = new ArrayList<>(rest);
-                    quorum.add(first.message());
-                    all.add(quorum);
+                    all.add(append(rest, first.message()));
                 }
             }
             return all;
