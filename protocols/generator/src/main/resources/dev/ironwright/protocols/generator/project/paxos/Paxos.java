@@ -1,11 +1,12 @@
 package protocol;
 
+import static dev.ironwright.protocols.Values.*;
+
 import dev.ironwright.protocols.*;
 
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Lamport's single-decree Paxos: acceptors agree on one value despite message delay and loss.
@@ -25,12 +26,13 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
     ///
     /// @param promised the acceptors whose promises it has received
     /// @param newest the newest vote reported in those promises
-    record Proposer(Set<HostId> promised, Optional<Vote> newest, boolean proposed) {}
+    record Proposer(Set<HostId> promised, Optional<Vote> newest, boolean proposed)
+            implements Copyable<Proposer> {}
 
     /// An acceptor's state.
     ///
     /// @param promised the ballot below which it rejects all requests
-    record Acceptor(int promised, Optional<Vote> vote) {}
+    record Acceptor(int promised, Optional<Vote> vote) implements Copyable<Acceptor> {}
 
     /// Phase 1a: "Promise to take part in no ballot before this one."
     record Prepare(int ballot) implements Message {}
@@ -73,7 +75,8 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
         public Outcome<Acceptor> step(Acceptor self, Packet<Prepare> in, Local at) {
             int ballot = in.message().ballot();
             if (ballot <= self.promised) return skip("has promised this ballot or a newer one");
-            return to(new Acceptor(ballot, self.vote)).send(in.source(), new Promise(self.vote));
+            return to(self.with(Acceptor::promised, ballot))
+                    .send(in.source(), new Promise(self.vote));
         }
     }
 
@@ -83,13 +86,11 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
             if (self.proposed) return skip("has proposed");
             if (self.promised.contains(in.source())) return skip("has heard this promise");
-            var promised =
-                    Stream.concat(self.promised.stream(), Stream.of(in.source()))
-                            .collect(Collectors.toUnmodifiableSet());
             var newest =
                     Stream.concat(self.newest.stream(), in.message().vote().stream())
                             .max(Comparator.comparingInt(Vote::ballot));
-            return to(new Proposer(promised, newest, false));
+            var promised = plus(self.promised, in.source());
+            return to(self.with(Proposer::promised, promised).with(Proposer::newest, newest));
         }
     }
 
@@ -102,7 +103,7 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
             if (2 * self.promised.size() <= acceptors.size()) return skip("has no majority");
             int ballot = at.index() + 1;
             int value = self.newest.map(Vote::value).orElse(ballot);
-            return to(new Proposer(self.promised, self.newest, true))
+            return to(self.with(Proposer::proposed, true))
                     .broadcast(acceptors, new Accept(new Vote(ballot, value)));
         }
     }

@@ -14,7 +14,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
     /// A worker's local state.
     ///
     /// @param read the counter value that the worker has read but not yet incremented
-    record Worker(Optional<Integer> read, boolean done) {}
+    record Worker(Optional<Integer> read, boolean done) implements Copyable<Worker> {}
 
     record Memory(int count) {}
 
@@ -34,7 +34,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         public Outcome<Worker> step(Worker self, Memory memory, Local at) {
             if (self.done) return skip("has counted");
             if (self.read.isPresent()) return skip("has read the count");
-            return to(new Worker(Optional.of(memory.count), false));
+            return to(self.with(Worker::read, Optional.of(memory.count)));
         }
     }
 
@@ -55,7 +55,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         public Outcome<Worker> step(Worker self, Memory memory, Local at) {
             if (self.read.isEmpty()) return skip("has not read the count");
             if (self.read.get() == memory.count) return skip("nobody has written meanwhile");
-            return to(new Worker(Optional.of(memory.count), false));
+            return to(self.with(Worker::read, Optional.of(memory.count)));
         }
     }
 
