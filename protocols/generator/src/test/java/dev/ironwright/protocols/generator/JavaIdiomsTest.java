@@ -70,13 +70,27 @@ class JavaIdiomsTest {
         assertContains(
                 code,
                 "commit = log.size(); log = append(log, view);",
-                "int newCommit = view; nextView(); commit = newCommit;",
-                "lease.withTerm(3).withLevel(1).withExpiry(5)",
+                "int nextCommit = view; nextView(); commit = nextCommit;",
+                "lease = lease.withTerm(3).withLevel(1).withExpiry(5);",
                 "public Lease copyWithTerm(int term) {",
-                "become(snapshot().withLow(in.message().value() + 1).withLow(0));");
-        for (var absentText : List.of("Copyable", ".with(", "withRenewed", "withHops", ".step(")) {
+                "become(snapshot().withLow(Math.addExact(in.message().value(), 1)).withLow(0));");
+        for (var absentText : List.of("Copyable", "::log", "withRenewed", "withHops", ".step(")) {
             assertFalse(code.contains(absentText), absentText);
         }
+    }
+
+    @Test
+    void localCopiesOfTheStateAreUpdatedInPlaceOnlyIfTheOldStateIsNotNeeded() {
+        generatedServerCompilesAndMatchesModel("local-copies");
+        assertContains(
+                generatedCode("local-copies"),
+                "first = second; if (third == 0) { third = first; } out.send(",
+                "private void rotated() { int nextFirst = second;",
+                "if (third == 2) { third = 0; } }",
+                "var skipped = snapshot().withFirst(2);",
+                "var stale = snapshot().withFirst(1);",
+                "var looped = snapshot();",
+                "var lazy = snapshot().withThird(1);");
     }
 
     @Test

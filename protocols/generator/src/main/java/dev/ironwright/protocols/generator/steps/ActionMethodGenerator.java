@@ -36,7 +36,7 @@ final class ActionMethodGenerator {
     ActionText generate(String methodName) {
         helperMethods.beginMethodEffects();
         requireConvertible();
-        var scope = newScope();
+        var scope = InPlaceVariables.addTo(newScope(), helperMethods, stepMethod);
         var rewriter = new ExpressionRewriter(scope, helperMethods);
         var choiceParameters = new ChoiceParameters(helperMethods);
         var choiceParameterName = choiceParameters.parameterName(action, stepMethod);

@@ -12,7 +12,10 @@ final class AssignmentSequencer {
     private final List<String> temporaryDeclarations = new ArrayList<>();
     private final List<String> assignmentStatements = new ArrayList<>();
 
-    private AssignmentSequencer(List<Assignment> assignments) {
+    private final Set<String> usedNames;
+
+    private AssignmentSequencer(List<Assignment> assignments, Set<String> usedNames) {
+        this.usedNames = usedNames;
         pendingAssignments = new ArrayList<>(assignments);
     }
 
@@ -30,7 +33,13 @@ final class AssignmentSequencer {
     /// Orders the assignments so that no field is overwritten before it is read. Temporary
     /// variables break cycles.
     static List<String> toSequentialStatements(List<Assignment> assignments) {
-        return new AssignmentSequencer(assignments).toStatements();
+        return toSequentialStatements(assignments, new HashSet<>());
+    }
+
+    /// @param usedNames the names that temporary variables must avoid, to which theirs are added
+    static List<String> toSequentialStatements(
+            List<Assignment> assignments, Set<String> usedNames) {
+        return new AssignmentSequencer(assignments, usedNames).toStatements();
     }
 
     private List<String> toStatements() {
@@ -72,8 +81,10 @@ final class AssignmentSequencer {
     }
 
     private void moveToTemporary(Assignment assignment) {
+        usedNames.addAll(pendingFieldNames());
         var temporaryName =
-                Names.pick(pendingFieldNames(), "next" + Names.capitalized(assignment.fieldName()));
+                Names.pick(usedNames, "next" + Names.capitalized(assignment.fieldName()));
+        usedNames.add(temporaryName);
         temporaryDeclarations.add(
                 "%s %s = %s;"
                         .formatted(

@@ -58,13 +58,11 @@ public final class CopyMethods {
         if (node instanceof ClassOrInterfaceType && parent instanceof TypeDeclaration) {
             return Symbols.isApi(node, "Copyable") ? Optional.of("") : Optional.empty();
         }
-        return WithCall.parse(parent)
-                .flatMap(withCall ->
-                        Nodes.same(node, withCall.call().getName())
-                                ? Optional.of(useMethod(withCall, typeNames))
-                                : Optional.of("")
-                                        .filter(_ ->
-                                                Nodes.same(node, withCall.call().getArgument(0))));
+        return WithCall.isAccessor(node)
+                ? Optional.of("")
+                : WithCall.parse(parent)
+                        .filter(withCall -> Nodes.same(node, withCall.call().getName()))
+                        .map(withCall -> useMethod(withCall, typeNames));
     }
 
     /// Marks the method that replaces the call for inclusion, and returns its name.

@@ -87,10 +87,8 @@ final class ExpressionRewriter implements Edits.Rule {
     /// Rewrites an access to a record component of the state or the action, such as
     /// `self.epoch()`, to the corresponding field or parameter in generated code.
     private Optional<String> rewriteComponentAccess(Expression expression) {
-        var stateMemberName =
-                SyntaxPatterns.accessedMemberName(expression, scope.stateParameterName());
         var thisMemberName = SyntaxPatterns.thisMemberName(expression);
-        var fieldName = scope.isStateMethod() ? thisMemberName : stateMemberName;
+        var fieldName = scope.stateMemberName(expression);
         if (fieldName.isPresent() && helperMethods.isSimpleFieldRead(expression, fieldName.get())) {
             return Optional.of(scope.fieldAccessText(fieldName.get()));
         }
@@ -110,7 +108,7 @@ final class ExpressionRewriter implements Edits.Rule {
     }
 
     private Optional<String> rewriteName(NameExpr name) {
-        if (SyntaxPatterns.isVariable(name, scope.stateParameterName())) {
+        if (scope.isStateVariable(name)) {
             return Optional.of(helperMethods.snapshotExpression(scope));
         }
         if (SyntaxPatterns.isVariable(name, scope.localParameterName())) {
@@ -123,10 +121,7 @@ final class ExpressionRewriter implements Edits.Rule {
 
     private Optional<String> rewriteCall(MethodCallExpr call) {
         var isCallOnThis = SyntaxPatterns.isCallOnThis(call);
-        if (call.getScope()
-                        .filter(receiver ->
-                                SyntaxPatterns.isVariable(receiver, scope.stateParameterName()))
-                        .isPresent()
+        if (call.getScope().filter(scope::isStateVariable).isPresent()
                 || isCallOnThis && scope.isStateMethod()) {
             return helperMethods.rewriteStateCall(call, this);
         }

@@ -46,7 +46,9 @@ final class FieldReadAnalyzer {
     private void recordDeferredReads(Node variable, Expression value) {
         var mayDeferReads =
                 value.findFirst(LambdaExpr.class).isPresent()
-                        || value.findFirst(MethodReferenceExpr.class).isPresent()
+                        || value.findFirst(
+                                        MethodReferenceExpr.class, it -> !WithCall.isAccessor(it))
+                                .isPresent()
                         || value.findFirst(
                                         NameExpr.class,
                                         n ->
@@ -56,6 +58,7 @@ final class FieldReadAnalyzer {
                                 .isPresent();
         if (mayDeferReads) {
             Symbols.of(variable)
+                    .filter(symbol -> !scope.inPlaceVariables().contains(symbol))
                     .ifPresent(symbol ->
                             lambdaReadsByVariable
                                     .computeIfAbsent(symbol, _ -> new HashSet<>())
@@ -69,13 +72,12 @@ final class FieldReadAnalyzer {
         return readFields;
     }
 
-    private Set<String> fieldsReadAtNode(Node node) {
-        var memberName =
-                scope.isStateMethod()
-                        ? SyntaxPatterns.thisMemberName(node)
-                        : SyntaxPatterns.accessedMemberName(node, scope.stateParameterName());
-        if (memberName.filter(scope::isField).isPresent()) {
-            return Set.of(memberName.get());
+    /// Returns the fields that the node reads, not counting its children.
+    Set<String> fieldsReadAtNode(Node node) {
+        var fieldName = scope.stateMemberName(node).filter(scope::isField);
+        if (fieldName.isPresent()
+                && helperMethods.isSimpleFieldRead((Expression) node, fieldName.get())) {
+            return Set.of(fieldName.get());
         }
         return switch (node) {
             case NameExpr name -> fieldsReadByName(name);
@@ -93,8 +95,7 @@ final class FieldReadAnalyzer {
         var readFields = new HashSet<String>();
         Symbols.of(name).map(lambdaReadsByVariable::get).ifPresent(readFields::addAll);
         scope.component(name).filter(_ -> scope.isStateMethod()).ifPresent(readFields::add);
-        if (SyntaxPatterns.isVariable(name, scope.stateParameterName())
-                && !isMemberQualifier(name)) {
+        if (scope.isStateVariable(name) && !isMemberQualifier(name)) {
             readFields.addAll(scope.role().fields());
         }
         return readFields;

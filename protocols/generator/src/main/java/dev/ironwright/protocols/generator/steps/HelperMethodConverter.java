@@ -38,8 +38,11 @@ final class HelperMethodConverter {
         var helperKind = returnsState ? HelperMethod.Kind.MUTATOR : HelperMethod.Kind.QUERY;
         helperMethods.registerPlaceholder(
                 method, placeholder(helperKind, hostMethodName, List.of(), Set.of()));
+        var scope = MethodScope.ofStateMethod(role, method);
         var rewriter =
-                new ExpressionRewriter(MethodScope.ofStateMethod(role, method), helperMethods);
+                new ExpressionRewriter(
+                        returnsState ? InPlaceVariables.addTo(scope, helperMethods, method) : scope,
+                        helperMethods);
         var fieldReads = new FieldReadAnalyzer(rewriter.scope(), helperMethods, method);
         var returnConverter =
                 new MutatorReturnConverter(new StateUpdateConverter(rewriter, fieldReads));
@@ -155,7 +158,9 @@ final class HelperMethodConverter {
             throw new UnconvertibleException(
                     "a local variable shadows an action parameter that the method reads");
         }
-        return scope;
+        return returnsOutcome(method)
+                ? InPlaceVariables.addTo(scope, helperMethods, method)
+                : scope;
     }
 
     private static Optional<Symbol> droppedParameter(

@@ -243,11 +243,7 @@ final class HelperMethodRegistry {
 
     /// Returns the fields that the called method reads.
     Set<String> fieldsReadBy(MethodCallExpr call, MethodScope scope) {
-        var isCallOnSelf =
-                call.getScope()
-                        .filter(receiver ->
-                                SyntaxPatterns.isVariable(receiver, scope.stateParameterName()))
-                        .isPresent();
+        var isCallOnSelf = call.getScope().filter(scope::isStateVariable).isPresent();
         if (isCallOnSelf
                 || scope.isStateMethod()
                         && SyntaxPatterns.isCallOnThis(call)

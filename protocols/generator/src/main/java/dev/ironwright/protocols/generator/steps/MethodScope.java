@@ -3,6 +3,7 @@ package dev.ironwright.protocols.generator.steps;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.ThisExpr;
 
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -21,6 +22,7 @@ import java.util.Set;
 /// @param boundsComponentName the component that holds the bounds
 /// @param actionParameterNames the components that become method parameters
 /// @param localVariableNames the local variables, which may shadow fields
+/// @param inPlaceVariables the local copies of the state that the fields stand for
 record MethodScope(
         Declared declaringType,
         Role role,
@@ -28,7 +30,21 @@ record MethodScope(
         Optional<Symbol> localParameterName,
         Optional<String> boundsComponentName,
         Set<String> actionParameterNames,
-        Set<String> localVariableNames) {
+        Set<String> localVariableNames,
+        Set<Symbol> inPlaceVariables) {
+
+    /// Creates the scope of code without a state parameter or action components.
+    MethodScope(Declared declaringType, Role role, Set<String> localVariableNames) {
+        this(
+                declaringType,
+                role,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                localVariableNames,
+                Set.of());
+    }
 
     /// Returns the scope of a method of an action.
     static MethodScope ofActionMethod(
@@ -55,19 +71,45 @@ record MethodScope(
                 at,
                 bounds,
                 Set.copyOf(actionParameters),
-                Set.copyOf(localVariables));
+                Set.copyOf(localVariables),
+                Set.of());
     }
 
     /// Returns the scope of a method of the state record.
     static MethodScope ofStateMethod(Role role, Node method) {
+        return new MethodScope(role.state(), role, Set.copyOf(Names.variablesDeclaredIn(method)));
+    }
+
+    MethodScope withInPlaceVariable(Symbol variable) {
+        var variables = new HashSet<>(inPlaceVariables);
+        variables.add(variable);
         return new MethodScope(
-                role.state(),
+                declaringType,
                 role,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Set.of(),
-                Set.copyOf(Names.variablesDeclaredIn(method)));
+                stateParameterName,
+                localParameterName,
+                boundsComponentName,
+                actionParameterNames,
+                localVariableNames,
+                Set.copyOf(variables));
+    }
+
+    /// Returns whether the node is a use of a variable that the host's fields stand for.
+    boolean isStateVariable(Node node) {
+        return SyntaxPatterns.isVariable(node, stateParameterName)
+                || node instanceof NameExpr
+                        && Symbols.of(node).filter(inPlaceVariables::contains).isPresent();
+    }
+
+    /// Returns whether the node is such a variable, or `this` in a method of the state.
+    boolean isCurrentState(Node node) {
+        return isStateVariable(node) || isStateMethod() && node instanceof ThisExpr;
+    }
+
+    /// Returns the name in `self.name` or `self.name()`, where `self` is the current state.
+    Optional<String> stateMemberName(Node node) {
+        return SyntaxPatterns.accessedMemberName(node, this::isStateVariable)
+                .or(() -> SyntaxPatterns.thisMemberName(node).filter(_ -> isStateMethod()));
     }
 
     boolean isStateMethod() {

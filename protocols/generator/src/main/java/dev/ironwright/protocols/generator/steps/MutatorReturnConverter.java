@@ -1,10 +1,12 @@
 package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.stmt.ExpressionStmt;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Rewrites `return nextState` in a state record's method into updates of the host's fields.
@@ -29,7 +31,16 @@ final class MutatorReturnConverter implements ReturnRewriter.ReturnConverter {
         modifiedFields.addAll(fieldUpdates.modifiedFields());
         var lines = new ArrayList<>(fieldUpdates.lines());
         lines.addAll(branchExit.statements(""));
-        return lines.isEmpty() ? List.of("// Nothing changes.") : lines;
+        return lines.isEmpty() && !updateConverter.isInPlaceVariable(returnedValue)
+                ? List.of("// Nothing changes.")
+                : lines;
+    }
+
+    @Override
+    public Optional<List<String>> toFieldUpdates(ExpressionStmt statement) {
+        var fieldUpdates = updateConverter.convertAssignment(statement);
+        fieldUpdates.ifPresent(updates -> modifiedFields.addAll(updates.modifiedFields()));
+        return fieldUpdates.map(updates -> updates.lines());
     }
 
     @Override

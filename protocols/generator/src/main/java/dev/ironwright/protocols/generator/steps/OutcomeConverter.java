@@ -69,6 +69,11 @@ final class OutcomeConverter implements ReturnRewriter.ReturnConverter {
                 && StateVariableInliner.isInlinedDeclaration(variableDeclaration);
     }
 
+    @Override
+    public Optional<List<String>> toFieldUpdates(ExpressionStmt statement) {
+        return updateConverter.convertAssignment(statement).map(updates -> updates.lines());
+    }
+
     private List<String> convertMove(SyntaxPatterns.MoveCall move, BranchExit branchExit) {
         var fieldUpdates = updateConverter.toFieldUpdates(move.nextState());
         var fieldsReadBySends = new HashSet<String>();

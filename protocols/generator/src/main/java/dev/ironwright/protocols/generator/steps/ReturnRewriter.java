@@ -67,6 +67,11 @@ final class ReturnRewriter implements Edits.Rule {
             return false;
         }
 
+        /// Returns the field updates that replace a statement, if it changes the state.
+        default Optional<List<String>> toFieldUpdates(ExpressionStmt statement) {
+            return Optional.empty();
+        }
+
         /// Returns the kind of exit that replaces a `return` statement.
         default BranchExit exitKind(boolean isLastStatement) {
             return BranchExit.RETURN;
@@ -89,6 +94,8 @@ final class ReturnRewriter implements Edits.Rule {
                 Indent.stripContinuationLines(
                         bodyText,
                         returnRewriter.sourceText.indent(returnRewriter.sourceText.end(body) - 1));
+        // A deleted last statement leaves its indentation before the closing brace.
+        bodyText = bodyText.replaceFirst("\n +}\\z", "\n}");
         bodyText = Tokens.replaceAll(bodyText, ELSE_ON_NEXT_LINE, _ -> "} else");
         return Tokens.replaceAll(bodyText, BLOCK_ON_NEXT_LINE, _ -> "-> {\n");
     }
@@ -197,6 +204,11 @@ final class ReturnRewriter implements Edits.Rule {
             case ExpressionStmt variableDeclaration
                     when returnConverter.isInlined(variableDeclaration) ->
                     Optional.of("");
+            case ExpressionStmt statement ->
+                    returnConverter
+                            .toFieldUpdates(statement)
+                            .map(updates -> formatReplacement(statement, updates))
+                            .or(() -> rewriter.replace(node));
             case BlockStmt block when isOneLineWithReturn(block) -> Optional.of(expandBlock(block));
             case IfStmt ifStatement when isUnbracedWithReturn(ifStatement) ->
                     Optional.of(addBraces(ifStatement));
@@ -248,7 +260,10 @@ final class ReturnRewriter implements Edits.Rule {
     /// braces unless `oldStatement` is directly inside a block or a switch case.
     private String formatReplacement(Statement oldStatement, List<String> statements) {
         var parent = oldStatement.getParentNode().orElseThrow();
-        var isInStatementList = parent instanceof BlockStmt || parent instanceof SwitchEntry;
+        var isInStatementList =
+                parent instanceof BlockStmt
+                        || parent instanceof SwitchEntry entry
+                                && entry.getType() != SwitchEntry.Type.EXPRESSION;
         var commentedStatements = withComments(oldStatement, statements);
         var replacementText =
                 isInStatementList

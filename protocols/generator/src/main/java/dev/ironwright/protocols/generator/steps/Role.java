@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.steps;
 
 import com.github.javaparser.ast.body.Parameter;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.Symbol;
@@ -61,6 +62,11 @@ public record Role(
     /// record.
     public boolean hasFields() {
         return state.type().isRecord();
+    }
+
+    /// Returns whether the state is a record that has the `with` method.
+    boolean isCopyable() {
+        return hasFields() && Copyable.class.isAssignableFrom(state.type());
     }
 
     /// The names of the fields that hold the state.

@@ -77,15 +77,8 @@ final class StartBody implements Edits.Rule {
                         isConditional,
                         code -> SetupSlice.keptNodes(code).anyMatch(this::isSearchBounds));
         this.possibleItems = slice.itemsFor(Symbols.in(function.code()));
-        var scope =
-                new MethodScope(
-                        model.protocol(),
-                        helpers.role(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Set.of(),
-                        Set.of());
+        var scope = new MethodScope(model.protocol(), helpers.role(), Set.of());
+
         this.rewriter = new ExpressionRewriter(scope, helpers, this);
     }
 

@@ -5,9 +5,10 @@ import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
-import com.github.javaparser.ast.expr.ThisExpr;
+import com.github.javaparser.ast.stmt.ExpressionStmt;
 
 import dev.ironwright.protocols.generator.source.Indent;
+import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,7 +57,7 @@ final class StateUpdateConverter {
     FieldUpdates toFieldUpdates(Expression nextState) {
         EvaluationOrder.requireIrrelevant(nextState);
         var stateExpression = SyntaxPatterns.stripParentheses(nextState);
-        if (isCurrentState(stateExpression)) {
+        if (scope.isCurrentState(stateExpression)) {
             return FieldUpdates.NONE;
         }
         if (!scope.role().hasFields()) {
@@ -79,10 +80,15 @@ final class StateUpdateConverter {
         };
     }
 
-    private boolean isCurrentState(Expression stateExpression) {
-        return scope.isStateMethod()
-                ? stateExpression instanceof ThisExpr
-                : SyntaxPatterns.isVariable(stateExpression, scope.stateParameterName());
+    /// Converts a statement that declares or assigns one of the [InPlaceVariables].
+    Optional<FieldUpdates> convertAssignment(ExpressionStmt statement) {
+        return InPlaceVariables.assignedValue(statement, scope.inPlaceVariables())
+                .map(this::toFieldUpdates);
+    }
+
+    /// Returns whether the expression is one of the [InPlaceVariables].
+    boolean isInPlaceVariable(Expression expression) {
+        return Symbols.of(expression).filter(scope.inPlaceVariables()::contains).isPresent();
     }
 
     private static FieldUpdates singleUpdate(String line, List<String> modifiedFields) {
@@ -195,16 +201,19 @@ final class StateUpdateConverter {
             modifiedFields.add(fieldName);
         });
         rewriter.helperMethods().currentEffects().assignedFields.addAll(modifiedFields);
+        // Only `with` can put several groups of assignments in one block.
+        var temporaryNames = scope.role().isCopyable() ? usedVariableNames : new HashSet<String>();
         return new FieldUpdates(temporaryDeclarations, Set.of())
                 .followedBy(earlierUpdates)
                 .followedBy(
                         new FieldUpdates(
-                                AssignmentSequencer.toSequentialStatements(fieldAssignments),
+                                AssignmentSequencer.toSequentialStatements(
+                                        fieldAssignments, temporaryNames),
                                 modifiedFields));
     }
 
     private String reserveTemporaryName(String fieldName) {
-        var name = Names.pick(usedVariableNames, "new" + Names.capitalized(fieldName));
+        var name = Names.pick(usedVariableNames, "next" + Names.capitalized(fieldName));
         usedVariableNames.add(name);
         return name;
     }
@@ -239,7 +248,7 @@ final class StateUpdateConverter {
             return scope.isStateMethod() ? Optional.of(FieldUpdates.NONE) : Optional.empty();
         }
         var receiver = SyntaxPatterns.stripParentheses(call.getScope().get());
-        if (isCurrentState(receiver)) {
+        if (scope.isCurrentState(receiver)) {
             return Optional.of(FieldUpdates.NONE);
         }
         return receiver instanceof MethodCallExpr receiverCall

@@ -53,7 +53,7 @@ final class StateVariableInliner {
                 .isPresent();
     }
 
-    private static Optional<VariableDeclarator> declaredVariable(Statement statement) {
+    static Optional<VariableDeclarator> declaredVariable(Statement statement) {
         return statement instanceof ExpressionStmt expression
                         && expression.getExpression().isVariableDeclarationExpr()
                         && expression

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Recognizes syntax patterns in actions, such as `skip(…)` and `to(…).send(…)`.
 final class SyntaxPatterns {
@@ -148,17 +149,15 @@ final class SyntaxPatterns {
                 });
     }
 
-    /// Returns the name in `x.name` or `x.name()`, if `x` is the given variable.
-    static Optional<String> accessedMemberName(Node node, Optional<Symbol> variableName) {
+    /// Returns the name in `x.name` or `x.name()`, if `x` satisfies the predicate.
+    static Optional<String> accessedMemberName(Node node, Predicate<Node> isReceiver) {
         if (node instanceof FieldAccessExpr fieldAccess
-                && isVariable(fieldAccess.getScope(), variableName)) {
+                && isReceiver.test(fieldAccess.getScope())) {
             return Optional.of(fieldAccess.getNameAsString());
         }
         return node instanceof MethodCallExpr call
                         && call.getArguments().isEmpty()
-                        && call.getScope()
-                                .filter(scope -> isVariable(scope, variableName))
-                                .isPresent()
+                        && call.getScope().filter(isReceiver).isPresent()
                 ? Optional.of(call.getNameAsString())
                 : Optional.empty();
     }

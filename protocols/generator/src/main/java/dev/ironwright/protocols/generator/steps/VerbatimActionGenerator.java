@@ -41,15 +41,7 @@ record VerbatimActionGenerator(
         helperMethods.currentEffects().callsActionRecord = true;
         // If other code uses the record too, it must have only one copy.
         var isNestedInHost = CheckerOnly.isOmitted(action.node());
-        var scope =
-                new MethodScope(
-                        action,
-                        helperMethods.role(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Set.of(),
-                        Set.copyOf(parameterNames()));
+        var scope = new MethodScope(action, helperMethods.role(), Set.copyOf(parameterNames()));
         var stateSnapshot = helperMethods.snapshotExpression(scope);
         var choiceParameters = new ChoiceParameters(helperMethods);
         var choiceParameterName =

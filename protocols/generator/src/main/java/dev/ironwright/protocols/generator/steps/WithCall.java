@@ -6,6 +6,7 @@ import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.MethodReferenceExpr;
 
+import dev.ironwright.protocols.generator.source.Nodes;
 import dev.ironwright.protocols.generator.source.Symbol;
 import dev.ironwright.protocols.generator.source.Symbols;
 import dev.ironwright.protocols.generator.source.Text;
@@ -32,6 +33,13 @@ record WithCall(MethodCallExpr call, Symbol accessor) {
                         .filter(WithCall::isMemberOfModelRecord)
                         .orElseThrow(() -> unknownRecordError(call));
         return Optional.of(new WithCall(call, accessor));
+    }
+
+    /// Returns whether the node is the first argument of a call of `with`.
+    static boolean isAccessor(Node node) {
+        return node.getParentNode().orElse(node) instanceof MethodCallExpr call
+                && Symbols.isApi(call, "Copyable.with")
+                && Nodes.same(node, call.getArgument(0));
     }
 
     private static boolean isMemberOfModelRecord(Symbol method) {
