@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
 /// record Write(@In("data") int value) implements HostAction<Primary> { ... }
 /// ```
 ///
+/// A `Set` parameter ranges over the subsets of the domain, unless the domain lists such sets.
+///
 /// On a component of a state or message, it gives the domain for inductive invariant checking.
 /// On a collection, it applies to the elements, unless the domain itself consists of
 /// collections.

@@ -6,4 +6,4 @@ package dev.ironwright.protocols;
 /// state changes, and a `Packet` is the same packet whether or not it is in flight. A behaviour
 /// may stutter or loop forever unless the [Fairness] in the [Setup] rules that out.
 public sealed interface Temporal extends Claim
-        permits LeadsTo, AlwaysEventually, EventuallyAlways, Chain {}
+        permits LeadsTo, Eventually, AlwaysEventually, EventuallyAlways, Chain {}

@@ -9,6 +9,7 @@ import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Outcome.Move;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.InitialHostIds;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.UsualCause;
@@ -263,6 +264,7 @@ final class InitialStates {
                             "Return a state, as in `at -> Outcome.to(…)`.")
                     .asException();
         }
+        new InitialHostIds(transitionTables.instance()).check(initialMoves);
         return List.copyOf(initialMoves);
     }
 

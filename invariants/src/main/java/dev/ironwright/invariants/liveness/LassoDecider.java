@@ -8,6 +8,7 @@ import dev.ironwright.invariants.FixedTuples;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Eventually;
 import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.LeadsTo;
@@ -71,7 +72,10 @@ final class LassoDecider {
             warnings.add("holds vacuously: it quantifies over an empty set");
         } else if (!hasPendingObligation) {
             warnings.add(
-                    "holds trivially: its premise is never true while its conclusion is false");
+                    claimType.is(Eventually.class)
+                            ? "holds trivially: it is already true in every initial state"
+                            : "holds trivially: its premise is never true while its conclusion is"
+                                    + " false");
         }
         return new LivenessClaimResult(
                 claimType.name(), new LivenessVerdict.Holds(), bindings.size(), warnings);
@@ -133,6 +137,8 @@ final class LassoDecider {
             case LeadsTo temporalClaim ->
                     (arePacketsInFlight && temporalClaim.from() ? PREMISE_BIT : 0)
                             | (temporalClaim.to() ? CONCLUSION_BIT : 0);
+            case Eventually temporalClaim ->
+                    PREMISE_BIT | (temporalClaim.holds() ? CONCLUSION_BIT : 0);
             case AlwaysEventually temporalClaim ->
                     PREMISE_BIT | (temporalClaim.holds() ? CONCLUSION_BIT : 0);
             case EventuallyAlways temporalClaim ->
@@ -148,6 +154,7 @@ final class LassoDecider {
     }
 
     private ViolationPattern violationPattern(ClaimType claimType, FixedTuple binding) {
+        boolean isTriggeredOnlyInitially = claimType.is(Eventually.class);
         boolean isEventuallyAlways = claimType.is(EventuallyAlways.class);
         var triggerStates = new BitSet(stateGraph.size());
         var conclusionFalseStates = new BitSet(stateGraph.size());
@@ -157,7 +164,11 @@ final class LassoDecider {
             int predicateBits = binding.answer(state);
             boolean conclusionHolds = (predicateBits & CONCLUSION_BIT) != 0;
             conclusionFalseStates.set(stateIndex, !conclusionHolds);
-            triggerStates.set(stateIndex, (predicateBits & PREMISE_BIT) != 0 && !conclusionHolds);
+            boolean premiseHolds =
+                    isTriggeredOnlyInitially
+                            ? stateGraph.depth(stateIndex) == 0
+                            : (predicateBits & PREMISE_BIT) != 0;
+            triggerStates.set(stateIndex, premiseHolds && !conclusionHolds);
         }
         if (!isEventuallyAlways) {
             return new ViolationPattern(

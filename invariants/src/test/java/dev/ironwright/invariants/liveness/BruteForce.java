@@ -13,6 +13,11 @@ record BruteForce(RandomGraphWalk.Bounds bounds) {
                 node -> bounds.from(node) && !bounds.to(node), node -> !bounds.to(node), _ -> true);
     }
 
+    boolean eventuallyHolds() {
+        return !hasFairBehaviour(
+                node -> node == 0 && !bounds.to(node), node -> !bounds.to(node), _ -> true);
+    }
+
     boolean alwaysEventuallyHolds() {
         return !hasFairBehaviour(node -> !bounds.to(node), node -> !bounds.to(node), _ -> true);
     }

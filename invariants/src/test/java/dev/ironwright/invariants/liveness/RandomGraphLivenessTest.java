@@ -45,6 +45,17 @@ class RandomGraphLivenessTest {
         Sweeps.forEach(Sweeps.range(150, 20_000), RandomGraphLivenessTest::compare);
     }
 
+    @Test
+    void smallGraphsIncludeConditionsThatComeTrueOnlyOnce() {
+        assertTrue(
+                Sweeps.anchoredRange(0, 150)
+                        .mapToObj(seed -> new BruteForce(new RandomGraphWalk.Bounds(seed)))
+                        .anyMatch(graph ->
+                                !graph.bounds().to(0)
+                                        && graph.eventuallyHolds()
+                                        && !graph.alwaysEventuallyHolds()));
+    }
+
     /// Excludes every step into node 1.
     record AvoidsStep(Change<RandomGraphWalk.Position> place) implements StepConstraint {
         @Override
@@ -100,6 +111,7 @@ class RandomGraphLivenessTest {
             boolean holds =
                     switch (claim.claimName()) {
                         case "Leads" -> bruteForce.leadsToHolds();
+                        case "Visits" -> bruteForce.eventuallyHolds();
                         case "Recurs" -> bruteForce.alwaysEventuallyHolds();
                         default -> bruteForce.eventuallyAlwaysHolds();
                     };
@@ -108,7 +120,7 @@ class RandomGraphLivenessTest {
                 assertValidCounterexample(claim.claimName(), bounds, lasso);
             }
         }
-        assertEquals(3, found.claimResults().size());
+        assertEquals(4, found.claimResults().size());
     }
 
     /// Asserts that the lasso is a fair execution of the model and violates the claim.
@@ -134,6 +146,7 @@ class RandomGraphLivenessTest {
         }
         boolean violates =
                 switch (claim) {
+                    case "Visits" -> IntStream.of(nodes).noneMatch(bounds::to);
                     case "Settles" -> IntStream.of(loop).anyMatch(i -> !bounds.from(nodes[i]));
                     default -> IntStream.of(loop).noneMatch(i -> bounds.to(nodes[i]));
                 };

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Eventually;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +107,13 @@ public final class RandomGraphWalk implements Protocol<RandomGraphWalk.Bounds> {
 
         @Override
         public boolean to() {
+            return bounds.to(place.node);
+        }
+    }
+
+    record Visits(Position place, Bounds bounds) implements Eventually {
+        @Override
+        public boolean holds() {
             return bounds.to(place.node);
         }
     }

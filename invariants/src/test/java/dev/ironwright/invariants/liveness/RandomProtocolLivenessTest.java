@@ -42,7 +42,7 @@ class RandomProtocolLivenessTest {
 
     private static final String ALL_OUTCOMES =
             "Arrives Arrives-not Goes Goes-not Leads Leads-not Recurs Recurs-not Settles"
-                    + " Settles-not back disabled gap no_help sound starved unfair";
+                + " Settles-not Visits Visits-not back disabled gap no_help sound starved unfair";
 
     @Tag("integration")
     @Test
@@ -103,7 +103,7 @@ class RandomProtocolLivenessTest {
                 seen.add(claim.claimName() + (holds(claim.claimName()) ? "" : "-not"));
                 claim.chainReports().forEach(this::compare);
             }
-            assertEquals(5, found.claimResults().size());
+            assertEquals(6, found.claimResults().size());
         }
 
         private boolean holds(String claim) {
@@ -120,6 +120,13 @@ class RandomProtocolLivenessTest {
                                         _ -> true,
                                         s ->
                                                 new RandomTokenProtocol.Recurs(at(s, host), bounds)
+                                                        .holds()));
+                case "Visits" ->
+                        forAllHosts(host ->
+                                leadsTo(
+                                        graph::isInitial,
+                                        s ->
+                                                new RandomTokenProtocol.Visits(at(s, host), bounds)
                                                         .holds()));
                 case "Settles" -> forAllHosts(this::settles);
                 default ->

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Eventually;
 
 import java.util.Arrays;
 import java.util.List;
@@ -139,6 +140,13 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
         @Override
         public boolean to() {
             return bounds.oneIn(3, "arrives", token, hosts.all());
+        }
+    }
+
+    record Visits(At<Host> host, Bounds bounds) implements Eventually {
+        @Override
+        public boolean holds() {
+            return bounds.oneIn(2, "recurs", host);
         }
     }
 

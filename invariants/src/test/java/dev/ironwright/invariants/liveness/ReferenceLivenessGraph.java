@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 final class ReferenceLivenessGraph {
 
     private final List<Fairness> fairness;
+    private final int initialStateCount;
     private final List<GlobalState> states = new ArrayList<>();
     private final List<List<NumberedStep>> edges = new ArrayList<>();
 
@@ -35,6 +36,7 @@ final class ReferenceLivenessGraph {
         fairness = instance.setup().fairness();
         var stepper = new SuccessorGenerator(instance);
         stepper.initialStates().stream().filter(admitted).forEach(states::add);
+        initialStateCount = states.size();
         for (int at = 0; at < states.size(); at++) {
             var state = states.get(at);
             var steps = new ArrayList<NumberedStep>();
@@ -57,6 +59,10 @@ final class ReferenceLivenessGraph {
             states.add(state);
         }
         return states.indexOf(state);
+    }
+
+    boolean isInitial(int state) {
+        return state < initialStateCount;
     }
 
     List<GlobalState> states() {

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -133,7 +134,7 @@ record GradedModel(
     }
 
     /// Instantiates the submitted model with only the claims that the course provides. Claims
-    /// that the student added do not affect the grade.
+    /// that the student added do not affect the grade, and neither does [Setup#mayStop].
     private Instance instantiate(LabLevel level, Map<String, String> bounds) {
         var modelTypes = new ModelTypes(submittedModel);
         var model = submittedModel.model();
@@ -143,8 +144,36 @@ record GradedModel(
                                 isGradedClaimFile(
                                         modelTypes.declaringFileName(claim.record()), level))
                         .toList();
-        return new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
-                .within(bounds, Optional.empty());
+        var instance =
+                new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
+                        .within(bounds, Optional.empty());
+        return instance.setup().allowsStopping()
+                        && !handoutModel
+                                .model()
+                                .within(bounds, Optional.empty())
+                                .setup()
+                                .allowsStopping()
+                ? withoutMayStop(instance)
+                : instance;
+    }
+
+    private static Instance withoutMayStop(Instance instance) {
+        var setup = instance.setup();
+        var otherAssumptions =
+                setup.assumptions().stream().filter(it -> !(it instanceof Setup.MayStop)).toList();
+        return new Instance(
+                instance.model(),
+                instance.bounds(),
+                new Setup(
+                        setup.roles(),
+                        setup.network(),
+                        setup.shared(),
+                        setup.ghost(),
+                        setup.agreements(),
+                        otherAssumptions),
+                instance.hosts(),
+                instance.actions(),
+                instance.domains());
     }
 
     private boolean isGradedClaimFile(String fileName, LabLevel level) {

@@ -24,7 +24,12 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
         var counterexamples = new CounterexampleWriter(report.instance(), sources, documentBuilder);
         counterexamples.addCounterexample(report, false);
         checkResult.goalObstacles().forEach(counterexamples::addGoalObstacle);
-        var verdictSentence = new VerdictSentence(report).fullSentence().toString();
+        // A student cannot use mayStop.
+        var verdictSentence =
+                new VerdictSentence(report)
+                        .fullSentence()
+                        .toString()
+                        .replace(VerdictSentence.MAY_STOP_ADVICE, "");
         return new LevelOutcome(
                         verdict.label(),
                         verdictSentence,

@@ -62,8 +62,9 @@ class VerdictSentenceTest {
                         "Violated: Claimed[a=host2, n=3] is false in an initial state."),
                 new Row(
                         new Verdict.Deadlock(Reports.trace(2)),
-                        "Deadlock: after 1 step no action is enabled, and the state is"
-                                + " not declared Final."),
+                        "Deadlock: after 1 step no action is enabled, and the state is not declared"
+                                + " Final. If every state is a valid end, add .mayStop() to the"
+                                + " setup."),
                 new Row(
                         new Verdict.Unreached(List.of("One", "Two")),
                         "Not reached: One and Two are true in none of the 288 states within the"

@@ -2,13 +2,18 @@ package dev.ironwright.protocols.model;
 
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Eventually;
+import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
@@ -22,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The declaration of a claim: its record class and the range of each quantified component.
 ///
@@ -72,8 +78,25 @@ public record ClaimType(
                             + recordClass.getSimpleName(),
                     "Use At<…> for one state, or implement StepInvariant.");
         }
+        rejectAmbiguousEventually(recordClass);
         return new ClaimType(
                 (Class<? extends Claim>) recordClass, components, witnessComponentOf(recordClass));
+    }
+
+    private static void rejectAmbiguousEventually(Class<?> recordClass) {
+        if (Eventually.class.isAssignableFrom(recordClass)
+                && Stream.of(
+                                LeadsTo.class,
+                                AlwaysEventually.class,
+                                EventuallyAlways.class,
+                                Chain.class)
+                        .anyMatch(claimInterface -> claimInterface.isAssignableFrom(recordClass))) {
+            throw Mistake.malformed(
+                    recordClass,
+                    "a claim implements both Eventually and another liveness interface: "
+                            + recordClass.getSimpleName(),
+                    "Declare one record for each claim.");
+        }
     }
 
     private static Optional<Component> witnessComponentOf(Class<?> recordClass) {

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.model;
 import static com.google.common.collect.ImmutableListMultimap.toImmutableListMultimap;
 
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
@@ -10,13 +11,17 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Values;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -30,7 +35,15 @@ import java.util.stream.StreamSupport;
 ///   has the parameter's name or its plural.
 /// 3. The type decides: the parameters record, the hosts of the role with that name (otherwise
 ///   all hosts), the clock ticks, the enum constants, or both booleans.
+///
+/// A `Set` ranges over the subsets of its elements' domain, unless rule 2 finds a collection of
+/// such sets.
 public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
+
+    private static final int MAX_SUBSET_ELEMENTS = 16;
+
+    /// The limit for all parameters of an action together, if one ranges over subsets.
+    private static final int MAX_COMBINATIONS_WITH_SUBSETS = 1 << 20;
 
     /// Caches no-argument methods by name, because reflection copies them on every call.
     private static final ClassValue<ImmutableListMultimap<String, Method>> NO_ARG_METHODS_BY_CLASS =
@@ -56,7 +69,88 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 && findDomainByName(parameter).isEmpty()) {
             throw misusedSharedVariables(ownerClass, parameter, type);
         }
-        return find(parameter).orElseThrow(() -> noDomainError(ownerClass, parameter));
+        return subsetElement(parameter)
+                .<List<?>>map(element -> subsetsOf(ownerClass, element))
+                .or(() -> find(parameter))
+                .orElseThrow(() -> noDomainError(ownerClass, parameter));
+    }
+
+    /// If the parameter ranges over subsets, returns a parameter that ranges over their elements.
+    public Optional<Parameter> subsetElement(Parameter parameter) {
+        if (!(parameter.type() instanceof ParameterizedType setType)
+                || setType.getRawType() != Set.class) {
+            return Optional.empty();
+        }
+        var typeArgument = setType.getActualTypeArguments()[0];
+        var elementType =
+                typeArgument instanceof WildcardType wildcard
+                        ? wildcard.getUpperBounds()[0]
+                        : typeArgument;
+        var element = new Parameter(parameter.name(), elementType, parameter.in());
+        var domainMethod = findDomainMethod(parameter);
+        if (domainMethod.isPresent()) {
+            return Optional.of(element).filter(_ -> !listsWholeSets(domainMethod.get(), element));
+        }
+        var domainName = parameter.in().orElse(parameter.name());
+        if (elementType == HostId.class
+                && roleNames().stream()
+                        .anyMatch(
+                                role -> domainName.equals(role) || domainName.equals(role + "s"))) {
+            return Optional.of(
+                    new Parameter(parameter.name(), elementType, Optional.of(domainName)));
+        }
+        return Optional.of(element)
+                .filter(_ -> parameter.in().isEmpty() && findDomainByType(element).isPresent());
+    }
+
+    /// Returns true if the method lists the values of a set parameter, and not their elements.
+    private boolean listsWholeSets(Method domainMethod, Parameter element) {
+        var listedType =
+                TypeToken.of(domainMethod.getGenericReturnType())
+                        .resolveType(Iterable.class.getTypeParameters()[0]);
+        if (listedType.isSubtypeOf(Set.class)) {
+            return !TypeToken.of(element.type()).isSubtypeOf(Set.class)
+                    || !listedType.isSubtypeOf(element.type());
+        }
+        return listedType.getRawType().isAssignableFrom(Set.class)
+                && domainValuesOf(domainMethod).stream().allMatch(Set.class::isInstance);
+    }
+
+    private List<?> subsetsOf(Class<?> ownerClass, Parameter element) {
+        var elements = find(element).orElseThrow().stream().distinct().toList();
+        var elementClass = TypeToken.of(element.type()).getRawType();
+        var site = Mistake.Site.of(ownerClass, element.name());
+        var parameterName = ownerClass.getSimpleName() + "." + element.name();
+        for (var value : elements) {
+            if (!elementClass.isInstance(value)) {
+                throw new Mistake(
+                                Mistake.Kind.NO_DOMAIN,
+                                site,
+                                "the parameter %s is a set of %s, but its domain contains %s"
+                                        .formatted(
+                                                parameterName, elementClass.getSimpleName(), value),
+                                "Name a collection of %1$s, or of Set<%1$s>, with @In(\"…\")."
+                                        .formatted(elementClass.getSimpleName()))
+                        .asException();
+            }
+        }
+        if (elements.size() > MAX_SUBSET_ELEMENTS) {
+            throw tooManySubsetsError(
+                    site,
+                    "the parameter %s ranges over the subsets of %d values, but the limit is %d values"
+                            .formatted(parameterName, elements.size(), MAX_SUBSET_ELEMENTS));
+        }
+        return Values.subsets(elements);
+    }
+
+    private static MistakeException tooManySubsetsError(Mistake.Site site, String problem) {
+        return new Mistake(
+                        Mistake.Kind.BAD_BOUNDS,
+                        site,
+                        problem,
+                        "Use smaller bounds, or list only the sets that matter in a method of the"
+                                + " bounds that returns List<Set<…>>.")
+                .asException();
     }
 
     /// Returns true if a parameter of type `type` in the action or claim `owner` was probably
@@ -72,7 +166,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 : Claim.class.isAssignableFrom(owner);
     }
 
-    /// Returns the parameter's values, or empty if it has no domain.
+    /// Returns the parameter's values, or empty if it has no domain. Does not form subsets.
     public Optional<List<?>> find(Parameter parameter) {
         return findDomainByName(parameter).or(() -> findDomainByType(parameter));
     }
@@ -93,10 +187,19 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
     /// The tuples of values of these parameters, the last one varying fastest.
     public List<Object[]> tuples(Class<?> ownerClass, List<Parameter> parameters) {
+        boolean hasSubsets = parameters.stream().anyMatch(it -> subsetElement(it).isPresent());
         var combinations = new ArrayList<Object[]>();
         combinations.add(new Object[0]);
         for (var parameter : parameters) {
             var values = of(ownerClass, parameter);
+            if (hasSubsets
+                    && (long) combinations.size() * values.size() > MAX_COMBINATIONS_WITH_SUBSETS) {
+                throw tooManySubsetsError(
+                        Mistake.Site.of(ownerClass, parameter.name()),
+                        "the parameters of %s have more than %d combinations of values"
+                                .formatted(
+                                        ownerClass.getSimpleName(), MAX_COMBINATIONS_WITH_SUBSETS));
+            }
             var extendedCombinations = new ArrayList<Object[]>();
             for (var combination : combinations) {
                 for (var value : values) {
@@ -131,17 +234,14 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     }
 
     private Optional<List<?>> findDomainByName(Parameter parameter) {
-        for (var name : parameter.domainNames()) {
-            var domainMethod =
-                    boundsMethodsNamed(name)
-                            .filter(method ->
-                                    Iterable.class.isAssignableFrom(method.getReturnType()))
-                            .findFirst();
-            if (domainMethod.isPresent()) {
-                return Optional.of(domainValuesOf(domainMethod.get()));
-            }
-        }
-        return Optional.empty();
+        return findDomainMethod(parameter).map(this::domainValuesOf);
+    }
+
+    private Optional<Method> findDomainMethod(Parameter parameter) {
+        return parameter.domainNames().stream()
+                .flatMap(this::boundsMethodsNamed)
+                .filter(method -> Iterable.class.isAssignableFrom(method.getReturnType()))
+                .findFirst();
     }
 
     private List<?> domainValuesOf(Method method) {

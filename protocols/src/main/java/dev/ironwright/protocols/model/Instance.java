@@ -39,7 +39,9 @@ public record Instance(
         var declaredSetup = InitialSharedValues.expandCollection(model, setup(model, bounds));
         var setup = networkOverride.map(declaredSetup::over).orElse(declaredSetup);
         new ModelValidator(setup).check(model);
-        return of(model, bounds, setup);
+        var instance = of(model, bounds, setup);
+        new InitialHostIds(instance).check(List.of(setup.shared(), setup.ghost()));
+        return instance;
     }
 
     private static Instance of(Model model, Record bounds, Setup setup) {

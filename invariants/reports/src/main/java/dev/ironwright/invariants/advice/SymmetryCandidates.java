@@ -40,7 +40,8 @@ final class SymmetryCandidates {
             }
         }
         for (var action : instance.model().actions()) {
-            action.parameters()
+            action.parameters().stream()
+                    .map(parameter -> instance.domains().subsetElement(parameter).orElse(parameter))
                     .forEach(parameter -> addValueSymmetry(candidates, parameter, instance));
         }
         var declaredSymmetries = Set.copyOf(instance.setup().symmetries());

@@ -20,6 +20,10 @@ import java.util.Optional;
 /// @param startsFromTrace whether the search started at the end of a given trace
 public record VerdictSentence(Report report, boolean startsFromTrace) {
 
+    /// The sentence that ends the qualifications of a deadlock.
+    public static final String MAY_STOP_ADVICE =
+            " If every state is a valid end, add .mayStop() to the setup.";
+
     public VerdictSentence(Report report) {
         this(report, false);
     }
@@ -94,7 +98,8 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                                             + ".")
                             + pruningNote();
             case Verdict.NotLive _, Verdict.BrokenLink _ -> searchBounds().describeAssumptions();
-            case Verdict.Deadlock _ -> faultNote() + searchBounds().describeWithoutConstraints();
+            case Verdict.Deadlock _ ->
+                    faultNote() + searchBounds().describeWithoutConstraints() + MAY_STOP_ADVICE;
             case Verdict.Violated _, Verdict.Failed _ -> "";
         };
     }
@@ -215,7 +220,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
         int goalCount = ModelDescriptions.goalNames(model).size();
         if (claimCount + goalCount == 0) {
             return "were explored"
-                    + (report.plan().deadlock() ? " without a deadlock" : "")
+                    + (report.plan().deadlock() && !report.instance().setup().allowsStopping()
+                            ? " without a deadlock"
+                            : "")
                     + "; the model has no claims to check";
         }
         return (claimCount == 0 ? "were explored" : "satisfy " + formatCount(claimCount, "claim"))

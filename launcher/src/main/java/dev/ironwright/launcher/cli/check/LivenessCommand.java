@@ -82,7 +82,7 @@ public final class LivenessCommand implements Command {
         if (livenessClaims.isEmpty()) {
             throw CommandFailure.usageError(
                     "no liveness claim is enabled with these bounds in " + loadedModel.modelName(),
-                    "Add a LeadsTo, AlwaysEventually, EventuallyAlways or"
+                    "Add a LeadsTo, Eventually, AlwaysEventually, EventuallyAlways or"
                             + " Chain claim, or enable one with --set.");
         }
         return loadedModel.withClaims(livenessClaims, modelChoice.networkOverride());

@@ -40,6 +40,7 @@ class JavaIdiomsTest {
                 "setup-statements",
                 "setup-methods",
                 "api-enums",
+                "subset-parameters",
                 "tokens",
                 "library-containers",
                 "generics",

@@ -92,7 +92,11 @@ final class ModelTraits {
                                         && values.stream().anyMatch(type::isInstance))
                 || instance.model().actions().stream()
                         .flatMap(action -> action.parameters().stream())
-                        .anyMatch(parameter -> parameter.type() == type);
+                        .anyMatch(parameter -> elementOrSelf(parameter).type() == type);
+    }
+
+    private Parameter elementOrSelf(Parameter parameter) {
+        return domainFacts.instance().domains().subsetElement(parameter).orElse(parameter);
     }
 
     int roleSize(String roleName) {
@@ -140,6 +144,7 @@ final class ModelTraits {
         Stream.concat(
                         model.actions().stream().flatMap(it -> it.parameters().stream()),
                         claimParameters)
+                .map(this::elementOrSelf)
                 .forEach(parameter ->
                         parameter.domainNames().stream()
                                 .filter(this::isCollectionDomain)

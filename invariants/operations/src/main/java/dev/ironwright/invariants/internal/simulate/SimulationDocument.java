@@ -11,6 +11,7 @@ import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -104,7 +105,8 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                             "walk %s is stuck after %s, and the state is not declared Final."
                                             .formatted(
                                                     walkNumber, TextFormat.formatStepCount(trace))
-                                    + new SearchBounds(instance).describeWithoutConstraints());
+                                    + new SearchBounds(instance).describeWithoutConstraints()
+                                    + VerdictSentence.MAY_STOP_ADVICE);
             case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }

@@ -148,6 +148,11 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
     }
 
     private String rangeExpression(ActionType action, Parameter parameter) {
+        var element = instance.domains().subsetElement(parameter);
+        if (element.isPresent()) {
+            return "%s.subsets(%s)"
+                    .formatted(typeNames.runtime("Values"), rangeExpression(action, element.get()));
+        }
         return rangeFromBounds(parameter)
                 .or(() -> rangeFromType(parameter))
                 .orElseThrow(() ->

@@ -20,7 +20,8 @@ record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean
         return Streams.concat(
                         new DiscardedResults(code).findDiscardedResults(),
                         new LocalDeclarationCheck(code).findLocalDeclarations(classes.allClasses()),
-                        isWellFormed ? RoleLiterals.find(classes, code, sources) : Stream.empty())
+                        isWellFormed ? RoleLiterals.find(classes, code, sources) : Stream.empty(),
+                        isWellFormed ? RoleClassLiterals.find(classes, code) : Stream.empty())
                 .distinct()
                 .toList();
     }
