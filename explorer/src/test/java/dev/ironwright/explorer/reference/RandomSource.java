@@ -91,6 +91,17 @@ public final class RandomSource {
                 #B ? self.seen : collect(Stream.concat(values(self).stream(), Stream.of(x)).toList())#Q)
             """;
 
+    /// The same state as [#NEXT], built by `Copyable.with`.
+    private static final String NEXT_BY_COPYING =
+            """
+            [[self.with(Node::count, ~new Node(]]self.count + 1
+                [[).with(Node::level, ~, ]]Math.floorMod(#I + x#T, 3) - 1
+                [[).with(Node::phase, ~, ]]Phase.values()[Math.floorMod(#I, 3)]
+                [[).with(Node::vote, ~, ]]#B ? Vote.GIVEN : self.vote
+                [[).with(Node::last, ~, ]]#C
+                [[).with(Node::seen, ~, ]]#B ? self.seen : collect(Stream.concat(values(self).stream(), Stream.of(x)).toList())[[~#Q]])
+            """;
+
     private static final List<String> OUTCOMES =
             lines(
                     """
@@ -163,6 +174,7 @@ public final class RandomSource {
     private final RandomExpressions expressions;
     private final Set<Idiom> idioms;
     private final boolean hasBacklog;
+    private boolean usesWith;
     private final StringBuilder text = new StringBuilder(DECLARATIONS);
 
     private RandomSource(SplittableRandom random, Set<Idiom> idioms) {
@@ -199,6 +211,7 @@ public final class RandomSource {
     }
 
     private Sample generate(long seed) {
+        usesWith = Long.bitCount(seed) % 2 == 0;
         state();
         actions();
         claims();
@@ -233,7 +246,7 @@ public final class RandomSource {
         text.append(
                 """
                 static final int LAST = %5$d;
-                record Node(int count, int level, Phase phase, Vote vote, Command last, %1$s seen%6$s) { %4$s }
+                record Node(int count, int level, Phase phase, Vote vote, Command last, %1$s seen%6$s)%8$s { %4$s }
                 static %1$s collect(List<Integer> all) { return %2$s; }
                 static Collection<Integer> values(Node n) { return %3$s; }
                 [[~static List<?> unordered(Node n) { return List.of(n.count, n.level, n.phase, n.vote, n.last, n.seen%7$s); }]]
@@ -245,7 +258,8 @@ public final class RandomSource {
                                 expressions.pick(NODE_BODIES),
                                 idioms.isEmpty() || random.nextInt(8) == 0 ? 5 - hosts : 2,
                                 hasBacklog ? ", Backlog backlog" : "",
-                                hasBacklog ? ", n.backlog.items" : ""));
+                                hasBacklog ? ", n.backlog.items" : "",
+                                usesWith ? " implements Copyable<Node>" : ""));
         setup(hosts, expressions.pick(List.of(Network.values())).name());
     }
 
@@ -305,7 +319,12 @@ public final class RandomSource {
                     }
                 }
                 """
-                        .formatted(header, parameter, input, NEXT, expressions.pick(OUTCOMES));
+                        .formatted(
+                                header,
+                                parameter,
+                                input,
+                                usesWith ? NEXT_BY_COPYING : NEXT,
+                                expressions.pick(OUTCOMES));
         append(template, "self");
     }
 

@@ -1,5 +1,10 @@
 package dev.ironwright.protocols.loader;
 
+import com.github.javaparser.Position;
+import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.Node;
+
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.internal.lint.ImpureCallCheck;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.DeclaredType;
@@ -8,6 +13,7 @@ import dev.ironwright.protocols.loader.internal.source.TypeNameResolver;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,10 +39,12 @@ record ExpressionCompiler(
     /// The javac error code for access to a private member.
     private static final String PRIVATE_ACCESS_ERROR = "compiler.err.report.access";
 
+    private static final String VALUES_IMPORT = "import static " + Values.class.getName() + ".*;";
+
     /// The class file of a `Function<List<?>, ?>`.
     byte[] compile(String expression, Map<String, String> variableTypesByName) {
         var text = enclosingType.parsedFile().file().text();
-        int closingBraceOffset = closingBraceOffset(text);
+        int closingBraceOffset = offsetOf(enclosingType.declaration().getEnd().orElseThrow(), text);
         var sourcePrefix =
                 text.substring(0, closingBraceOffset) + wrapperPrefix(variableTypesByName);
         var sourceSuffix = "\n; } }" + text.substring(closingBraceOffset);
@@ -53,6 +61,10 @@ record ExpressionCompiler(
             }
             var error = firstError(result.messages());
             int errorEndOffset = Math.toIntExact(error.getEndPosition()) - sourcePrefix.length();
+            if (isUnresolvedValuesMethod(error, file) && !sourcePrefix.contains(VALUES_IMPORT)) {
+                sourcePrefix = withValuesImport(sourcePrefix);
+                continue;
+            }
             if (!error.getCode().equals(PRIVATE_ACCESS_ERROR)
                     || errorEndOffset <= 0
                     || errorEndOffset > rewrittenExpression.length()) {
@@ -65,6 +77,32 @@ record ExpressionCompiler(
                             + "()"
                             + rewrittenExpression.substring(errorEndOffset);
         }
+    }
+
+    /// [Values] is imported only on demand, because it could make the model's calls ambiguous.
+    private static boolean isUnresolvedValuesMethod(Diagnostic<?> error, SourceFile file) {
+        if (!error.getCode().startsWith("compiler.err.cant.resolve")) {
+            return false;
+        }
+        var name =
+                file.text()
+                        .substring(
+                                Math.toIntExact(error.getStartPosition()),
+                                Math.toIntExact(error.getEndPosition()));
+        return Arrays.stream(Values.class.getMethods())
+                .anyMatch(method -> method.getName().equals(name));
+    }
+
+    private String withValuesImport(String text) {
+        int importOffset =
+                enclosingType
+                        .declaration()
+                        .findCompilationUnit()
+                        .flatMap(CompilationUnit::getPackageDeclaration)
+                        .flatMap(Node::getEnd)
+                        .map(semicolon -> offsetOf(semicolon, text) + 1)
+                        .orElse(0);
+        return text.substring(0, importOffset) + VALUES_IMPORT + text.substring(importOffset);
     }
 
     private String wrapperPrefix(Map<String, String> variableTypesByName) {
@@ -146,16 +184,14 @@ record ExpressionCompiler(
                         .toList());
     }
 
-    /// Returns the offset of the closing brace of the enclosing class.
-    private int closingBraceOffset(String text) {
-        var bracePosition = enclosingType.declaration().getEnd().orElseThrow();
+    private static int offsetOf(Position position, String text) {
         var lineEndMatcher = LINE_END.matcher(text);
         int lineStartOffset = 0;
         for (int lineNumber = 1;
-                lineNumber < bracePosition.line && lineEndMatcher.find();
+                lineNumber < position.line && lineEndMatcher.find();
                 lineNumber++) {
             lineStartOffset = lineEndMatcher.end();
         }
-        return lineStartOffset + bracePosition.column - 1;
+        return lineStartOffset + position.column - 1;
     }
 }

@@ -66,6 +66,15 @@ class CopyableLoadingTest {
                     new Example("r.with(R::log, new ArrayList<>())", "log=[]"),
                     new Example("r.with(R::log, r.count > 0 ? List.of() : r.log)", "log=[]"),
                     new Example("r.with(R::shape, Optional.of(new Dot()))", "Optional[Dot[]]"),
+                    new Example("r.with(R::log, Values.append(List.of(), 6))", "log=[6]"),
+                    new Example("r.with(R::log, Values.map(r.log, n -> n + 1))", "log=[5]"),
+                    new Example(
+                            "r.with(R::groups, Values.put(r.groups, 1, Set.of(new Dot())))",
+                            "{1=[Dot[]]}"),
+                    new Example("r.with(R::groups, Values.mapOf(r.log, n -> Set.of()))", "{4=[]}"),
+                    new Example(
+                            "r.with(R::shape, r.log.stream().findAny().map(n -> new Dot()))",
+                            "Optional[Dot[]]"),
                     new Example("r.with(R::shape, Optional.empty())", "Optional.empty"),
                     new Example("r.with(R::groups, Map.of(1, Set.of()))", "{1=[]}"),
                     new Example(
@@ -160,6 +169,9 @@ class CopyableLoadingTest {
                         "r.with(R::flags, r.count)",
                         "r.with(R::log, List.of(\"x\"))",
                         "r.with(R::log, List.of(1, new Dot()))",
+                        "r.with(R::log, Values.map(r.log, n -> new Dot()))",
+                        "r.with(R::log, Values.map(r.log, n -> (Number) n))",
+                        "r.with(R::log, Values.append(List.of(), 1L))",
                         "r.with(R::log, Set.of())",
                         "r.with(R::log, new ArrayList<Object>())",
                         "r.with(R::log, List.copyOf(new ArrayList<Object>()))",
@@ -255,7 +267,7 @@ class CopyableLoadingTest {
     }
 
     @Test
-    void stateExpressionsCanCopyRecords() {
+    void stateExpressionsCanUseWithAndValues() {
         var model = Loader.compile(List.of(modelWith(List.of())));
 
         var expression =
@@ -263,6 +275,11 @@ class CopyableLoadingTest {
                         model, "start().with(R::count, n).next()", Map.of("n", "Integer"));
 
         assertEquals(8, expression.valueOf(List.of(7)));
+        assertEquals(
+                List.of(1, 4),
+                StateExpression.compile(
+                                model, "start().with(R::log, append(start().log, 1)).log", Map.of())
+                        .valueOf(List.of()));
         assertThrows(
                 LoadException.class,
                 () -> StateExpression.compile(model, "start().with(R::count, true)", Map.of()));

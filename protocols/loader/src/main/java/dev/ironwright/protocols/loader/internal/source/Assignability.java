@@ -120,19 +120,23 @@ record Assignability(Trees trees, Types types) {
         bind(isConstructor ? owner.asType() : method.getReturnType(), target, bindings);
         bindings.keySet()
                 .retainAll(isConstructor ? owner.getTypeParameters() : method.getTypeParameters());
-        if (bindings.isEmpty() || !canWiden(trees.getTypeMirror(call), target)) {
+        boolean mayNarrow = arguments.stream().noneMatch(Assignability::isFunction);
+        if (bindings.isEmpty() || !canWiden(trees.getTypeMirror(call), target, mayNarrow)) {
             return false;
         }
         return IntStream.range(0, arguments.size())
                 .allMatch(i -> {
                     Tree argument = arguments.get(i);
                     var argumentPath = new TreePath(call, argument);
-                    return argument instanceof LambdaExpressionTree
-                            || argument instanceof MemberReferenceTree
+                    return isFunction(argument)
                             || substitute(parameterType(method, i, argumentPath), bindings)
                                     .map(parameterType -> isAssignable(argumentPath, parameterType))
                                     .orElse(true);
                 });
+    }
+
+    private static boolean isFunction(Tree argument) {
+        return argument instanceof LambdaExpressionTree || argument instanceof MemberReferenceTree;
     }
 
     private TypeMirror parameterType(ExecutableElement method, int position, TreePath argument) {
@@ -165,15 +169,21 @@ record Assignability(Trees trees, Types types) {
 
     /// Returns true if `type` becomes assignable by widening its inferred type arguments. Without
     /// any constraint, javac infers `Object`.
-    private boolean canWiden(TypeMirror type, TypeMirror target) {
+    ///
+    /// @param mayNarrow whether other supertypes of the target may be mere bounds too; not if
+    ///     they can stem from the result of a function, which is not checked again
+    private boolean canWiden(TypeMirror type, TypeMirror target, boolean mayNarrow) {
         if (target instanceof WildcardType wildcard) {
-            return wildcard.getExtendsBound() == null || canWiden(type, wildcard.getExtendsBound());
+            return wildcard.getExtendsBound() == null
+                    || canWiden(type, wildcard.getExtendsBound(), mayNarrow);
         }
         if (type instanceof WildcardType wildcard) {
             return wildcard.getExtendsBound() == null
-                    || canWiden(wildcard.getExtendsBound(), target);
+                    || canWiden(wildcard.getExtendsBound(), target, mayNarrow);
         }
-        if (types.isAssignable(type, target) || types.isSubtype(target, type)) {
+        if (types.isAssignable(type, target)
+                || types.isSubtype(target, type)
+                        && (mayNarrow || type.toString().equals(Object.class.getName()))) {
             return true;
         }
         if (!(target instanceof DeclaredType declaredTarget)) {
@@ -184,7 +194,8 @@ record Assignability(Trees trees, Types types) {
                 .filter(arguments -> arguments.size() == targets.size())
                 .filter(arguments ->
                         IntStream.range(0, targets.size())
-                                .allMatch(i -> canWiden(arguments.get(i), targets.get(i))))
+                                .allMatch(
+                                        i -> canWiden(arguments.get(i), targets.get(i), mayNarrow)))
                 .isPresent();
     }
 
