@@ -8,7 +8,6 @@ import dev.ironwright.protocols.generator.steps.TypeNames;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,8 +18,6 @@ import java.util.stream.Collectors;
 final class RuntimeFiles {
 
     private static final String TEMPLATE_FOLDER = "/dev/ironwright/protocols/generator/runtime/";
-    private static final Pattern OPTIONAL_MEMBERS = Pattern.compile("\\s+// Only if used: (.*)");
-
     private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     /// The source of each file by the name of its class.
@@ -33,7 +30,7 @@ final class RuntimeFiles {
                 .forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
         var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
         for (var name : names) {
-            var text = withoutUnusedMembers(name, readSource(name), types);
+            var text = readSource(name);
             if (hasClashes) {
                 text =
                         SIMPLE_NAME
@@ -46,22 +43,6 @@ final class RuntimeFiles {
             sourcesByClassName.put(
                     types.runtime(name), "package " + layout.runtimePackage() + ";\n\n" + text);
         }
-    }
-
-    /// Removes the members after the comment `// Only if used: NAME, …` unless the model uses one
-    /// of them. Adding such members therefore changes no other project's code digest.
-    private static String withoutUnusedMembers(String className, String source, TypeNames types) {
-        var marker = OPTIONAL_MEMBERS.matcher(source);
-        if (!marker.find()) {
-            return source;
-        }
-        var memberNames = List.of(marker.group(1).split(", "));
-        var isUsed =
-                types.table().usedSymbols().stream()
-                        .anyMatch(member ->
-                                memberNames.contains(member.name())
-                                        && member.isApi(className + "." + member.name()));
-        return isUsed ? marker.replaceFirst("") : source.substring(0, marker.start()) + "\n}\n";
     }
 
     private static String readSource(String className) {

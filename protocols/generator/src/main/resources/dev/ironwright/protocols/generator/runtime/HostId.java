@@ -37,17 +37,4 @@ public record HostId(String role, int index) implements Comparable<HostId> {
     public String toString() {
         return role + index;
     }
-
-    // Only if used: of, all
-
-    /// Returns the id of a host in the role with this class.
-    public static HostId of(Class<?> role, int index) {
-        var name = role.getSimpleName();
-        return new HostId(Character.toLowerCase(name.charAt(0)) + name.substring(1), index);
-    }
-
-    /// Returns the ids of the first `count` hosts of a role.
-    public static java.util.List<HostId> all(Class<?> role, int count) {
-        return java.util.stream.IntStream.range(0, count).mapToObj(i -> of(role, i)).toList();
-    }
 }
