@@ -127,6 +127,8 @@ class PitfallsTest {
                 "if (self.n == 1) skip(\"no return\");",
                 "ping(move, at);",
                 "new Faults().drops(1);",
+                "Values.plus(Set.of(1), self.n);",
+                "Map.of(List.of(1), 2).forEach(Values::append);",
                 "dev.ironwright.protocols.history.History.of(1).invoked(0, 1);"
             })
     void checkRejectsAModelThatDiscardsAReturnValueThatMustBeUsed(String statement)

@@ -1,14 +1,17 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.CompactMap;
+import dev.ironwright.protocols.internal.collect.CompactSet;
+import dev.ironwright.protocols.internal.collect.ObservedList;
+import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,21 +42,19 @@ public final class Values {
 
     /// Returns the set with an element added.
     public static <T> Set<T> plus(Set<? extends T> set, T element) {
-        var elements = new HashSet<T>(set);
-        elements.add(nonNull(element, "the element passed to plus"));
-        return StableSet.copyOf(elements);
+        return StableSet.shrink(
+                CompactSet.<T>copyOf(set).plus(nonNull(element, "the element passed to plus")));
     }
 
     /// Returns the set without an element, which need not be present.
     public static <T> Set<T> minus(Set<? extends T> set, T element) {
-        var elements = new HashSet<T>(set);
-        elements.remove(nonNull(element, "the element passed to minus"));
-        return StableSet.copyOf(elements);
+        return StableSet.shrink(
+                CompactSet.<T>copyOf(set).minus(nonNull(element, "the element passed to minus")));
     }
 
     /// Returns the elements that are in either collection.
     public static <T> Set<T> union(Set<? extends T> set, Collection<? extends T> added) {
-        var elements = new HashSet<T>(set);
+        var elements = new StableHashSet<T>(StableSet.copyOf(set));
         elements.addAll(added);
         return StableSet.copyOf(elements);
     }
@@ -71,7 +72,7 @@ public final class Values {
 
     /// Returns the elements of the set that satisfy a condition.
     public static <T> Set<T> filter(Set<? extends T> set, Predicate<? super T> condition) {
-        return StableSet.copyOf(StableSet.<T>copyOf(set).stream().filter(condition).toList());
+        return StableSet.shrink(CompactSet.<T>copyOf(set).filter(condition));
     }
 
     /// Returns the set of the results of applying a function to each element.
@@ -102,7 +103,9 @@ public final class Values {
 
     /// Returns the list with an element added at the end.
     public static <T> List<T> append(List<? extends T> list, T element) {
-        return concat(list, List.of(nonNull(element, "the element passed to append")));
+        var elements = list.toArray(new Object[list.size() + 1]);
+        elements[elements.length - 1] = nonNull(element, "the element passed to append");
+        return listOf(elements);
     }
 
     /// Returns the list with an element added at the start.
@@ -122,11 +125,10 @@ public final class Values {
     ///
     /// @throws IndexOutOfBoundsException if the list has no such index
     public static <T> List<T> replace(List<? extends T> list, int index, T element) {
-        var elements = new ArrayList<T>(list);
-        elements.set(
-                checkIndex(index, elements, "replace"),
-                nonNull(element, "the element passed to replace"));
-        return List.copyOf(elements);
+        var elements = list.toArray();
+        elements[checkIndex(index, list, "replace")] =
+                nonNull(element, "the element passed to replace");
+        return listOf(elements);
     }
 
     /// Returns the list without the element at an index.
@@ -150,6 +152,10 @@ public final class Values {
 
     /// Returns the elements of the list that satisfy a condition, in their order.
     public static <T> List<T> filter(List<? extends T> list, Predicate<? super T> condition) {
+        if (list instanceof ObservedList) {
+            // A claim that filters a stream of packets depends only on the matching ones.
+            return List.copyOf(list.stream().filter(condition).toList());
+        }
         var elements = new ArrayList<T>(list.size());
         for (T element : list) {
             if (condition.test(element)) {
@@ -170,37 +176,39 @@ public final class Values {
 
     /// Returns the map with a key added, or with a different value for the key.
     public static <K, V> Map<K, V> put(Map<? extends K, ? extends V> map, K key, V value) {
-        var entries = new HashMap<K, V>(map);
-        entries.put(
-                nonNull(key, "the key passed to put"), nonNull(value, "the value passed to put"));
-        return StableMap.copyOf(entries);
+        return StableMap.shrink(
+                CompactMap.<K, V>copyOf(map)
+                        .plus(
+                                nonNull(key, "the key passed to put"),
+                                nonNull(value, "the value passed to put")));
     }
 
     /// Returns the map without a key, which need not be present.
     public static <K, V> Map<K, V> remove(Map<? extends K, ? extends V> map, K key) {
-        var entries = new HashMap<K, V>(map);
-        entries.remove(nonNull(key, "the key passed to remove"));
-        return StableMap.copyOf(entries);
+        return StableMap.shrink(
+                CompactMap.<K, V>copyOf(map).minus(nonNull(key, "the key passed to remove")));
     }
 
     /// Returns the entries of the map whose keys satisfy a condition.
     public static <K, V> Map<K, V> restrict(
             Map<? extends K, ? extends V> map, Predicate<? super K> condition) {
-        var entries = new HashMap<K, V>(map);
-        entries.keySet().retainAll(Values.<K>filter(map.keySet(), condition));
-        return StableMap.copyOf(entries);
+        var entries = CompactMap.<K, V>copyOf(map);
+        return mapOf(
+                entries.keySet().filter(condition),
+                key -> Objects.requireNonNull(entries.get(key)));
     }
 
     /// Returns the map from each key to the result of applying a function to it. The function is
     /// applied once to each distinct key.
     public static <K, V> Map<K, V> mapOf(
             Collection<? extends K> keys, Function<? super K, ? extends V> function) {
-        var entries = new HashMap<K, V>();
-        for (K key : StableSet.<K>copyOf(keys)) {
-            entries.put(
-                    key, nonNull(function.apply(key), "a result of the function passed to mapOf"));
-        }
-        return StableMap.copyOf(entries);
+        return StableMap.shrink(
+                CompactMap.of(
+                        CompactSet.<K>copyOf(keys),
+                        key ->
+                                nonNull(
+                                        function.apply(key),
+                                        "a result of the function passed to mapOf")));
     }
 
     /// Returns the integers from `first` to `last`, both included. The list is empty if `last` is
@@ -226,6 +234,11 @@ public final class Values {
             }
         }
         return List.copyOf(instances);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> List<T> listOf(Object[] elements) {
+        return (List<T>) List.of(elements);
     }
 
     private static <T> T nonNull(T value, String description) {

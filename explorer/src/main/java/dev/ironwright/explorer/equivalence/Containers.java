@@ -8,6 +8,8 @@ import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.explorer.equivalence.Difference.Elements;
 import dev.ironwright.protocols.internal.ImmutableTypes;
+import dev.ironwright.protocols.internal.collect.CompactMap;
+import dev.ironwright.protocols.internal.collect.CompactSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
@@ -35,7 +37,7 @@ final class Containers {
                             .filter(it -> Modifier.isPublic(it.getModifiers()))
                             .filter(ImmutableTypes::isContainer)
                             .filter(it -> !it.getSimpleName().startsWith("Abstract"))
-                            .filter(it -> it != StableSet.class && it != StableMap.class)
+                            .filter(it -> !ImmutableTypes.iteratesInValueOrder(it))
                             .collect(ImmutableSet.<Class<?>>toImmutableSet());
                 }
             };
@@ -76,12 +78,10 @@ final class Containers {
     /// Returns true if one container has a random order, and the other has none of its own
     /// either. Symmetry reduction turns the former kind into the latter.
     static boolean differOnlyInRandomOrder(Object first, Object second) {
-        return isJdkImmutable(first) && (isJdkImmutable(second) || isStable(second))
-                || isStable(first) && isJdkImmutable(second);
-    }
-
-    private static boolean isStable(Object container) {
-        return container instanceof StableSet<?> || container instanceof StableMap<?, ?>;
+        return isJdkImmutable(first)
+                        && (isJdkImmutable(second)
+                                || ImmutableTypes.iteratesInValueOrder(second.getClass()))
+                || ImmutableTypes.iteratesInValueOrder(first.getClass()) && isJdkImmutable(second);
     }
 
     static boolean isSorted(Class<?> type) {
@@ -109,6 +109,7 @@ final class Containers {
     static boolean allowsNullLookup(Object container) {
         var backing =
                 switch (container) {
+                    case CompactSet<?> _, CompactMap<?, ?> _ -> container;
                     case Set<?> set -> StableSet.unordered(set);
                     case Map<?, ?> map -> StableMap.unordered(map);
                     default -> container;

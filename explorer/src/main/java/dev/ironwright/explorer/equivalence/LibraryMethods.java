@@ -13,6 +13,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.collect.StableHashMap;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
@@ -25,6 +26,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -93,8 +95,23 @@ final class LibraryMethods {
     /// @param signature the name and the simple names of the erased parameter types
     record Entry(Class<?> owner, String signature, Effect effect) {}
 
+    /// These methods first copy their containers into value order.
+    private static final String VALUES_SET_AND_MAP_METHODS =
+            "plus(Set,Object) minus(Set,Object) union(Set,Collection)"
+                    + " intersection(Set,Collection) difference(Set,Collection)"
+                    + " filter(Set,Predicate) map(Set,Function) subsets(Collection)"
+                    + " put(Map,Object,Object) remove(Map,Object) restrict(Map,Predicate)"
+                    + " mapOf(Collection,Function)";
+
     static final ImmutableList<Entry> ENTRIES =
-            Stream.of(queries(), copies(), replacements(), streams(), updates(), elementAccess())
+            Stream.of(
+                            queries(),
+                            copies(),
+                            replacements(),
+                            values(),
+                            streams(),
+                            updates(),
+                            elementAccess())
                     .flatMap(List::stream)
                     .flatMap(List::stream)
                     .collect(ImmutableList.toImmutableList());
@@ -102,7 +119,8 @@ final class LibraryMethods {
     private static final ImmutableListMultimap<String, Entry> BY_SIGNATURE =
             Multimaps.index(ENTRIES, Entry::signature);
 
-    /// The methods that ignore the comparator of their last container operand.
+    /// The methods that ignore the comparator of their container operands, but not that of an
+    /// operand that they store as an element.
     static final ImmutableList<Entry> IGNORING_COMPARATOR =
             traversals().stream().flatMap(List::stream).collect(ImmutableList.toImmutableList());
 
@@ -119,6 +137,7 @@ final class LibraryMethods {
         return entry != null
                 && IGNORING_COMPARATOR.contains(
                         new Entry(entry.owner, entry.signature, Effect.IGNORES))
+                && !call.operandTypes().parameterType(position).equals(ConstantDescs.CD_Object)
                 && (position > 0 || !entry.effect.modifiesReceiver());
     }
 
@@ -213,6 +232,18 @@ final class LibraryMethods {
                 of(Effect.CALCULATES, Math.class, "addExact(int,int) addExact(long,long)"));
     }
 
+    private static List<List<Entry>> values() {
+        var sequence = Effect.KEEPS_ORDER_IN_SEQUENCE;
+        return List.of(
+                of(Effect.HASHES, Values.class, VALUES_SET_AND_MAP_METHODS),
+                of(sequence, Values.class, "append(List,Object) prepend(Object,List)"),
+                of(sequence, Values.class, "concat(List,List) filter(List,Predicate)"),
+                of(sequence, Values.class, "only(Collection,Class)"),
+                of(Effect.MAPS, Values.class, "map(List,Function)"),
+                of(Effect.READS_ORDER, Values.class, "replace(List,int,Object)"),
+                of(Effect.READS_ORDER, Values.class, "removeAt(List,int) tail(List)"));
+    }
+
     private static List<List<Entry>> streams() {
         var sequence = Effect.KEEPS_ORDER_IN_SEQUENCE;
         var ignores = Effect.IGNORES;
@@ -281,6 +312,7 @@ final class LibraryMethods {
                 of(ignores, Map.class, "size() isEmpty() values() putAll(Map) copyOf(Map)"),
                 of(ignores, Set.class, "copyOf(Collection)"),
                 of(ignores, StableSet.class, "copyOf(Collection)"),
+                of(ignores, Values.class, VALUES_SET_AND_MAP_METHODS),
                 of(ignores, List.class, "copyOf(Collection)"),
                 of(ignores, ArrayList.class, "<init>(Collection)"),
                 of(ignores, HashSet.class, "<init>(Collection)"),

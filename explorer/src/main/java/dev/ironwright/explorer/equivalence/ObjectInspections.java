@@ -5,6 +5,7 @@ import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.bytecode.ModelConstants;
 
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
@@ -50,13 +51,22 @@ final class ObjectInspections {
                 addComparison(site, code);
             } else if (site.element() instanceof TypeCheckInstruction test) {
                 addTypeCheck(site, code.load(test.type().asSymbol()), code);
+            } else if (site.element() instanceof ConstantInstruction constant
+                    && constant.constantValue() instanceof ClassDesc type) {
+                addTestedType(code.load(type)); // For Values.only or Class.isInstance.
             } else if (Call.bootstrapClass(site).equals("SwitchBootstraps")) {
                 for (var label : ((InvokeDynamicInstruction) site.element()).bootstrapArgs()) {
-                    if (label instanceof ClassDesc type && isSpecificContainer(code.load(type))) {
-                        testedCollectionTypes.add(code.load(type));
+                    if (label instanceof ClassDesc type) {
+                        addTestedType(code.load(type));
                     }
                 }
             }
+        }
+    }
+
+    private void addTestedType(Class<?> type) {
+        if (isSpecificContainer(type)) {
+            testedCollectionTypes.add(type);
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.common.base.Verify;
 import dev.ironwright.explorer.equivalence.Difference.Elements;
 import dev.ironwright.explorer.equivalence.MethodBody.Site;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 
 import java.lang.classfile.Opcode;
@@ -55,8 +56,9 @@ final class TextConversions {
                     Preconditions.class,
                     Verify.class);
 
-    private static final Set<Class<?>> CONTAINER_INTERFACES =
+    private static final Set<Class<?>> CONTAINER_METHOD_OWNERS =
             Set.of(
+                    Values.class,
                     Collection.class,
                     List.class,
                     Set.class,
@@ -193,7 +195,7 @@ final class TextConversions {
     /// their elements, and the results of its function arguments. Methods that fill a mutable
     /// object, such as `collect`, do not qualify.
     private boolean onlyRearrangesOperands(Call call) {
-        return CONTAINER_INTERFACES.contains(code.load(call.owner()))
+        return CONTAINER_METHOD_OWNERS.contains(code.load(call.owner()))
                 && !Set.of("collect", "builder", "toArray", "mapMulti", "gather")
                         .contains(call.name());
     }

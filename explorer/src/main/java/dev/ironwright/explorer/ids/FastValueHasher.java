@@ -3,6 +3,9 @@ package dev.ironwright.explorer.ids;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash.HashingStrategy;
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.internal.ImmutableTypes;
+import dev.ironwright.protocols.internal.collect.CompactMap;
+import dev.ironwright.protocols.internal.collect.CompactSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
@@ -229,9 +232,11 @@ public final class FastValueHasher {
 
     private long hashSet(Set<?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_SET_HASH;
-        if (!values.isEmpty()) {
+        if (values instanceof CompactSet<?> set) {
+            hash += set.sumOfHashes(equivalence, field, it -> hashSetElement(it, field));
+        } else if (!values.isEmpty()) {
             for (var value : StableSet.unordered(values)) {
-                hash += StableHash.mix(hashNonZero(value, field));
+                hash += hashSetElement(value, field);
             }
         }
         return StableHash.mix(hash);
@@ -239,12 +244,22 @@ public final class FastValueHasher {
 
     private long hashMap(Map<?, ?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_MAP_HASH;
-        for (var entry : StableMap.unordered(values).entrySet()) {
-            hash +=
-                    StableHash.sequence(
-                            of(entry.getKey(), field, true), of(entry.getValue(), field, true));
+        if (values instanceof CompactMap<?, ?> map) {
+            hash += map.sumOfHashes(equivalence, field, (k, v) -> hashEntry(k, v, field));
+        } else {
+            for (var entry : StableMap.unordered(values).entrySet()) {
+                hash += hashEntry(entry.getKey(), entry.getValue(), field);
+            }
         }
         return StableHash.mix(hash);
+    }
+
+    private long hashSetElement(@Nullable Object element, @Nullable Field field) {
+        return StableHash.mix(hashNonZero(element, field));
+    }
+
+    private long hashEntry(@Nullable Object key, @Nullable Object value, @Nullable Field field) {
+        return StableHash.sequence(of(key, field, true), of(value, field, true));
     }
 
     private long hashOptional(Optional<?> value, @Nullable Field field) {
@@ -289,8 +304,7 @@ public final class FastValueHasher {
                                 .toArray();
         boolean hasNoIterationOrder =
                 valueKind != ValueKind.SET && valueKind != ValueKind.MAP
-                        || type == StableSet.class
-                        || type == StableMap.class
+                        || ImmutableTypes.iteratesInValueOrder(type)
                         || type.getName().startsWith("java.util.ImmutableCollections");
         var strategy =
                 new HashStrategy(

@@ -7,7 +7,6 @@ import com.google.common.collect.Multiset;
 import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.collect.StableHashMap;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
-import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -151,8 +150,7 @@ public final class StableHash {
         private static boolean isImmutable(Class<?> type) {
             var className = type.getName();
             return className.startsWith("java.util.ImmutableCollections")
-                    || type == StableSet.class
-                    || type == StableMap.class
+                    || ImmutableTypes.iteratesInValueOrder(type)
                     || ImmutableTypes.isImmutableContainer(type)
                     || JDK_IMMUTABLE_CLASS_NAMES.matcher(className).matches()
                     || className.startsWith("com.google.common.collect.")
@@ -327,7 +325,7 @@ public final class StableHash {
 
     private static long hashUnordered(Collection<?> values, HashOverrides hashOverrides) {
         long hash = EMPTY_SET_HASH;
-        for (var value : values) {
+        for (var value : StableSet.unordered(values)) {
             hash += mix(of(value, hashOverrides));
         }
         return mix(hash);

@@ -14,6 +14,7 @@ import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.equivalence.LibraryMethods.Effect;
 import dev.ironwright.explorer.equivalence.LibraryMethods.Entry;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.bytecode.CollectionReplacements;
 import dev.ironwright.testing.Seeds;
 
@@ -37,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Calls every listed method on random operands in two orders, and checks its declared effect.
@@ -111,11 +113,16 @@ class LibraryMethodsTest {
             throws ReflectiveOperationException {
         var random = new RandomOperands(Seeds.of(trial), false);
         var operands = operands(entry, method, random);
-        int last = operands.size() - 1;
+        var parameterTypes = method.getParameterTypes();
+        var containerPositions =
+                IntStream.range(0, parameterTypes.length)
+                        .filter(i -> takesContainer(parameterTypes[i]))
+                        .map(i -> i + operands.size() - parameterTypes.length)
+                        .toArray();
         int position =
-                method.getParameterCount() > 0 && takesContainer(method.getParameterTypes()[0])
-                        ? last
-                        : 0;
+                containerPositions.length == 0
+                        ? 0
+                        : containerPositions[trial % containerPositions.length];
         operands.set(
                 position,
                 random.sortedSingleton(operands.get(position) instanceof Map, tiesAllKeys));
@@ -170,6 +177,16 @@ class LibraryMethodsTest {
                             .filter(it -> it.owner().isAssignableFrom(entry.owner()))
                             .anyMatch(it -> it.owner() == entry.owner() || isVirtual(resolve(it))),
                     entry::toString);
+        }
+    }
+
+    @Test
+    void effectTableListsEveryMethodOfValuesThatTakesAContainer() {
+        var listedMethods = entries().stream().map(LibraryMethodsTest::resolve).toList();
+        for (var method : Values.class.getDeclaredMethods()) {
+            if (Modifier.isPublic(method.getModifiers()) && !method.getName().equals("range")) {
+                assertTrue(listedMethods.contains(method), method::toString);
+            }
         }
     }
 

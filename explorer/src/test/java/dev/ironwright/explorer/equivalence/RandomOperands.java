@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.BaseStream;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
@@ -107,6 +108,9 @@ final class RandomOperands {
             return methodName.matches("equals|hashCode")
                     ? container(ImmutableSet.class)
                     : element();
+        }
+        if (type == Class.class) {
+            return random.nextBoolean() ? Set.class : String.class;
         }
         if (type == Optional.class) {
             return Optional.of(element());

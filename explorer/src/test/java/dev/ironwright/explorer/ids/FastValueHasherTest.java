@@ -2,6 +2,7 @@ package dev.ironwright.explorer.ids;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
@@ -10,6 +11,7 @@ import com.google.common.collect.ImmutableSortedSet;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.testing.Seeds;
@@ -23,6 +25,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -105,6 +108,34 @@ class FastValueHasherTest {
                     hash.hashReusingComponents(after.left, components),
                     after::toString);
         }
+    }
+
+    @Test
+    void incrementalHashOfUpdatedSetsAndMapsEqualsStableHash() {
+        var random = Seeds.random(2);
+        var sets = new ArrayList<Set<Object>>(List.of(Set.of()));
+        var maps = new ArrayList<Map<Object, Object>>(List.of(Map.of()));
+        for (int i = 0; i < 2_000; i++) {
+            int parent = Math.max(0, i - random.nextInt(4));
+            Object key = random.nextInt(12);
+            boolean removes = random.nextInt(4) == 0;
+            var set = sets.get(parent);
+            var map = maps.get(parent);
+            sets.add(removes ? Values.minus(set, key) : Values.plus(set, key));
+            maps.add(removes ? Values.remove(map, key) : Values.put(map, key, value(random, 1)));
+            if (random.nextBoolean()) {
+                var node = new Node(sets.getLast(), maps.getLast());
+                assertEquals(StableHash.of(node), hash.of(node), node::toString);
+            }
+        }
+    }
+
+    @Test
+    void setWithACachedHashIsRejectedAfterAnAmbiguousElementIsAdded() {
+        Set<Object> set = Values.plus(Set.of(1), 2);
+        assertTrue(hash.isHashable(set));
+        assertFalse(hash.isHashable(Values.plus(set, new Hidden(1, 2))));
+        assertTrue(hash.isHashable(set));
     }
 
     static Stream<Object> ambiguous() {

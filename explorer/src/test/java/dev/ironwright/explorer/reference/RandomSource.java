@@ -25,6 +25,7 @@ public final class RandomSource {
 
     private static final String DECLARATIONS =
             """
+            import static dev.ironwright.protocols.Values.*;
             import com.google.common.collect.*;
             import dev.ironwright.protocols.*;
             import java.util.*;
@@ -66,6 +67,9 @@ public final class RandomSource {
                     Set<Put> | Set.copyOf(Lists.transform(all, Put::new)) | n.seen.stream().map(Put::weight).toList()
                     Map<Phase, Integer> | Map.copyOf(all.stream().collect(Collectors.toMap(i -> Phase.values()[i], i -> i, Math::max))) | n.seen.values()
                     ImmutableMap<Integer, Put> | Maps.toMap(new TreeSet<>(all), Put::new) | n.seen.keySet()
+                    Set<Integer> | union(Set.of(), all) | n.seen
+                    Set<Put> | map(union(Set.<Integer>of(), all), Put::new) | map(n.seen, Put::weight)
+                    Map<Integer, Put> | Values.mapOf(all, Put::new) | n.seen.keySet()
                     Optional<Integer> | all.stream().max(Comparator.naturalOrder()) | n.seen.stream().toList()
                     """);
 

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.reading;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.internal.collect.ValueOrder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// The copy links only to itself and to libraries that are known to access a record through its
 /// methods. Any other class fails to load, so no read can go unrecorded.
-final class InstrumentingLoader extends ClassLoader {
+final class InstrumentingLoader extends ClassLoader implements ValueOrder.ReadObserver {
     private static final List<String> UNINSTRUMENTED_PACKAGES =
             List.of(
                     "java.",
@@ -42,6 +43,11 @@ final class InstrumentingLoader extends ClassLoader {
                                         .orElse(ClassHierarchyResolver.defaultResolver())));
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
+    }
+
+    @Override
+    public void recordAllFieldsRead(Object value) {
+        ReadRecorder.allRead(value);
     }
 
     /// Returns true if values of this class must be converted before the copy can use them.

@@ -8,7 +8,6 @@ import static java.lang.constant.ConstantDescs.CD_void;
 
 import dev.ironwright.protocols.internal.bytecode.CopyMethods;
 import dev.ironwright.protocols.internal.bytecode.ModelConstants;
-import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -104,11 +103,6 @@ final class ReadInstrumentation {
                     .dup2()
                     .loadConstant(instrumentedClass)
                     .invokestatic(RECORDER_CLASS, "comparedByIdentity", IDENTITY_CHECK_DESCRIPTOR);
-        } else if (element instanceof InvokeInstruction call
-                && call.owner().asSymbol().displayName().equals(StableSet.class.getSimpleName())
-                && call.name().equalsString("ordered")) {
-            // Sorting reads the elements by reflection. Hashing them records those reads.
-            codeBuilder.dup().invokevirtual(CD_Object, "hashCode", MethodTypeDesc.of(CD_int)).pop();
         } else if (isUntrackable(element)) {
             codeBuilder
                     .loadConstant(instrumentedClass)

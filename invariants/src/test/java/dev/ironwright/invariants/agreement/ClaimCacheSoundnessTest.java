@@ -89,6 +89,9 @@ class ClaimCacheSoundnessTest {
                 "(int) field(n, \"balance\") >= 0",
                 "!com.google.common.base.Equivalence.identity().equivalent(n.vote, Vote.GIVEN)",
                 "!Set.of(Vote.GIVEN).contains(n.vote)",
+                // Lists of different sizes are unequal, so only sorting reads the vote.
+                "Values.plus(Set.of(new ArrayList<>(List.of(Vote.NONE, Vote.NONE))),"
+                        + " new ArrayList<>(List.of(n.vote))).iterator().next().size() == 1",
                 "Objects.equals(n.shared.get().vote, Vote.NONE)"
             })
     void everyCachingModeFindsViolationsThatOccurAfterCachesFill(String condition) {

@@ -31,6 +31,7 @@ class ObservedDifferencesTest {
 
     private static final String MODEL =
             """
+            import static dev.ironwright.protocols.Values.*;
             import dev.ironwright.protocols.*;
             import com.google.common.collect.*;
             import java.util.*;

@@ -4,6 +4,11 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.Table;
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.internal.collect.CompactMap;
+import dev.ironwright.protocols.internal.collect.CompactSet;
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
+
 import java.util.Collection;
 import java.util.Map;
 
@@ -29,6 +34,14 @@ public final class ImmutableTypes {
                                 supertype.getPackageName().equals("org.pcollections")
                                         || supertype.getSimpleName().startsWith("Immutable")
                                         || supertype.getSimpleName().startsWith("Persistent"));
+    }
+
+    /// Returns true for the unmodifiable sets and maps that replace those of the JDK.
+    public static boolean iteratesInValueOrder(Class<?> type) {
+        return type == CompactSet.class
+                || type == CompactMap.class
+                || type == StableSet.class
+                || type == StableMap.class;
     }
 
     /// Returns true for a class that belongs to neither the JDK, Guava nor the modelling API.

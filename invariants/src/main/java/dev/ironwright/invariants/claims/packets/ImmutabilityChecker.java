@@ -2,8 +2,8 @@ package dev.ironwright.invariants.claims.packets;
 
 import com.google.common.collect.ImmutableMap;
 
-import dev.ironwright.protocols.internal.collect.StableMap;
-import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.protocols.internal.collect.CompactMap;
+import dev.ironwright.protocols.internal.collect.CompactSet;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 
 import org.jspecify.annotations.Nullable;
@@ -56,8 +56,6 @@ final class ImmutabilityChecker {
         }
         return switch (value) {
             case Optional<?> optional -> isImmutable(optional.orElse(null));
-            case StableSet<?> set -> isImmutable(StableSet.unordered(set));
-            case StableMap<?, ?> map -> isImmutable(StableMap.unordered(map));
             case Collection<?> elements -> isImmutableContainer(type) && areAllImmutable(elements);
             case Map<?, ?> map ->
                     isImmutableContainer(type)
@@ -91,6 +89,8 @@ final class ImmutabilityChecker {
 
     private static boolean isImmutableContainer(Class<?> type) {
         return type.getName().startsWith("java.util.ImmutableCollections")
+                || type == CompactSet.class
+                || type == CompactMap.class
                 || com.google.common.collect.ImmutableCollection.class.isAssignableFrom(type)
                 || ImmutableMap.class.isAssignableFrom(type)
                 || type.getName().startsWith("org.pcollections.");

@@ -188,6 +188,17 @@ class EditorServicesTest {
     }
 
     @Test
+    void completionProposesStaticallyImportedOperationsOfValues() {
+        var text = "import static dev.ironwright.protocols.Values.*; class A { Object a = filt; }";
+        var file = new SourceFile("A.java", text);
+        var overloads = Completion.at(List.of(file), file, text.indexOf("; }"));
+        assertEquals(List.of("filter", "filter"), overloads.stream().map(Completion::name).toList());
+        assertTrue(
+                overloads.stream().allMatch(it -> it.doc().contains("satisfy a condition")),
+                overloads::toString);
+    }
+
+    @Test
     void completionOmitsSyntheticParameterNamesOfLibraries() {
         assertEquals(
                 Set.of("(String string, int count) String / "),

@@ -39,12 +39,12 @@ final class SortingIterator<E> implements Iterator<E> {
         }
         if (shouldSort && nextIndex == 0) {
             for (int i = 1; i < elements.size(); i++) {
-                if (ValueOrder.compare(elements.get(i), elements.getFirst()) < 0) {
+                if (ValueOrder.compareUnequal(elements.get(i), elements.getFirst()) < 0) {
                     Collections.swap(elements, 0, i);
                 }
             }
         } else if (shouldSort && nextIndex == 1) {
-            elements.subList(1, elements.size()).sort(ValueOrder::compare);
+            elements.subList(1, elements.size()).sort(ValueOrder::compareUnequal);
         }
         canRemove = true;
         return elements.get(nextIndex++);

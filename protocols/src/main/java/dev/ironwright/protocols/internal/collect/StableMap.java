@@ -16,25 +16,33 @@ import java.util.stream.Collectors;
 
 /// A view of a hash map that iterates in [ValueOrder].
 ///
-/// The static methods replace the JDK methods of the same name.
+/// The static methods replace the JDK methods of the same name. Their immutable results are
+/// [CompactMap]s, which are serialized as instances of this class.
 @SuppressWarnings("serial")
 public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializable {
 
     private static final long serialVersionUID = 1;
 
     private final Map<K, V> map;
-    private final boolean immutable;
-    private transient @Nullable Set<Map.Entry<K, V>> entries;
-    private transient @Nullable Set<K> keys;
 
-    private StableMap(Map<K, V> map, boolean immutable) {
+    /// True only in the serialized form of a [CompactMap].
+    private final boolean immutable;
+
+    StableMap(Map<K, V> map, boolean immutable) {
         this.map = map;
         this.immutable = immutable;
     }
 
     /// Orders a map that never changes.
     public static <K, V> Map<K, V> ordered(Map<K, V> immutableMap) {
-        return immutableMap.size() < 2 ? immutableMap : new StableMap<>(immutableMap, true);
+        return immutableMap.size() < 2
+                ? immutableMap
+                : CompactMap.ofDistinctKeys(immutableMap, !StableSet.isJdkImmutable(immutableMap));
+    }
+
+    /// Returns the JDK's smaller representation of a map that has nothing to sort.
+    public static <K, V> Map<K, V> shrink(CompactMap<K, V> map) {
+        return map.size() > 1 ? map : Map.copyOf(map.unordered());
     }
 
     static <K, V> Map<K, V> view(Map<K, V> mutableMap) {
@@ -43,6 +51,9 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
 
     /// Returns the entries without the cost of sorting them.
     public static <K, V> Map<K, V> unordered(Map<K, V> source) {
+        if (source instanceof CompactMap<K, V> compactMap) {
+            return compactMap.unordered();
+        }
         if (source instanceof StableMap<K, V> stableMap) {
             return stableMap.map;
         }
@@ -55,14 +66,14 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
         return ordered(Map.ofEntries(entries));
     }
 
-    @SuppressWarnings("unchecked") // An immutable map is covariant.
     public static <K, V> Map<K, V> copyOf(Map<? extends K, ? extends V> source) {
-        return source instanceof StableMap<?, ?> stableMap && stableMap.immutable
-                ? (Map<K, V>) stableMap
-                : ordered(Map.copyOf(unordered(source)));
+        return source.size() < 2 ? Map.copyOf(unordered(source)) : CompactMap.copyOf(source);
     }
 
     public static <K, V> Map<K, V> unmodifiableMap(Map<? extends K, ? extends V> source) {
+        if (source instanceof CompactMap<?, ?>) {
+            return CompactMap.copyOf(source);
+        }
         return source instanceof StableHashMap<?, ?> || source instanceof StableMap<?, ?>
                 ? view(Collections.unmodifiableMap(unordered(source)))
                 : Collections.unmodifiableMap(source);
@@ -112,22 +123,12 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        var entryView = entries;
-        if (entryView == null) {
-            entryView = new StableSet<>(map.entrySet(), immutable);
-            entries = entryView;
-        }
-        return entryView;
+        return StableSet.view(map.entrySet());
     }
 
     @Override
     public Set<K> keySet() {
-        var keyView = keys;
-        if (keyView == null) {
-            keyView = new StableSet<>(map.keySet(), immutable);
-            keys = keyView;
-        }
-        return keyView;
+        return StableSet.view(map.keySet());
     }
 
     @Override
@@ -167,5 +168,9 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
 
     private Object writeReplace() {
         return new StableMap<>(Collections.unmodifiableMap(new HashMap<>(map)), immutable);
+    }
+
+    private Object readResolve() {
+        return immutable ? copyOf(map) : this;
     }
 }

@@ -9,26 +9,23 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /// A view of a hash set that iterates in [ValueOrder].
 ///
-/// The static methods replace the JDK and Guava methods of the same name.
+/// The static methods replace the JDK and Guava methods of the same name. Their immutable results
+/// are [CompactSet]s, which are serialized as instances of this class.
 @SuppressWarnings({"serial", "NonApiType"})
 public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     private static final long serialVersionUID = 1;
 
     private final Set<E> elements;
+
+    /// True only in the serialized form of a [CompactSet].
     private final boolean immutable;
-
-    /// Cached from the second traversal of an immutable set on. The first often stops early.
-    private transient volatile @Nullable List<E> sortedElements;
-
-    private transient boolean wasTraversed;
 
     StableSet(Set<E> elements, boolean immutable) {
         this.elements = elements;
@@ -37,7 +34,19 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     /// Orders a set that never changes.
     public static <E> Set<E> ordered(Set<E> immutableSet) {
-        return immutableSet.size() < 2 ? immutableSet : new StableSet<>(immutableSet, true);
+        return immutableSet.size() < 2
+                ? immutableSet
+                : new CompactSet<>(immutableSet.toArray(), !isJdkImmutable(immutableSet));
+    }
+
+    /// Returns true for a result of `Set.of` or `Map.of`, which reject lookups of null.
+    static boolean isJdkImmutable(Object container) {
+        return container.getClass().getName().startsWith("java.util.ImmutableCollections");
+    }
+
+    /// Returns the JDK's smaller representation of a set that has nothing to sort.
+    public static <E> Set<E> shrink(CompactSet<E> set) {
+        return set.size() > 1 ? set : set.isEmpty() ? Set.of() : Set.of(set.elementAt(0));
     }
 
     static <E> Set<E> view(Set<E> mutableSet) {
@@ -46,6 +55,9 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     /// Returns the elements without the cost of sorting them.
     public static <E> Collection<E> unordered(Collection<E> source) {
+        if (source instanceof CompactSet<E> set) {
+            return set.unordered();
+        }
         if (source instanceof StableSet<E> set) {
             return set.elements;
         }
@@ -62,16 +74,18 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
         return ordered(Set.of(elements));
     }
 
-    @SuppressWarnings("unchecked") // An immutable set is covariant.
     public static <E> Set<E> copyOf(Collection<? extends E> source) {
-        return source instanceof StableSet<?> set && set.immutable
-                ? (Set<E>) set
-                : ordered(Set.copyOf(unordered(source)));
+        return source.size() < 2 && isJdkImmutable(source)
+                ? Set.copyOf(source)
+                : shrink(CompactSet.copyOf(source));
     }
 
     public static <E> Set<E> unmodifiableSet(Set<? extends E> source) {
+        if (source instanceof CompactSet<? extends E> set) {
+            return CompactSet.copyOf(set);
+        }
         if (source instanceof StableSet<? extends E> set) {
-            return new StableSet<>(Collections.unmodifiableSet(set.elements), set.immutable);
+            return view(Collections.unmodifiableSet(set.elements));
         }
         return source instanceof StableHashSet<? extends E> set
                 ? view(Collections.unmodifiableSet(set.inHashOrder()))
@@ -110,16 +124,7 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     @Override
     public Iterator<E> iterator() {
-        if (!immutable || !wasTraversed) {
-            wasTraversed = true;
-            return new SortingIterator<>(elements);
-        }
-        var sortedList = sortedElements;
-        if (sortedList == null) {
-            sortedList = List.copyOf(ValueOrder.sorted(elements));
-            sortedElements = sortedList;
-        }
-        return sortedList.iterator();
+        return new SortingIterator<>(elements);
     }
 
     @Override
@@ -159,5 +164,9 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
 
     private Object writeReplace() {
         return new StableSet<>(Collections.unmodifiableSet(new HashSet<>(elements)), immutable);
+    }
+
+    private Object readResolve() {
+        return immutable ? copyOf(elements) : this;
     }
 }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Spliterator;
 
@@ -40,6 +41,11 @@ public final class ValueOrder {
                     return List.copyOf(fields);
                 }
             };
+
+    /// A class loader that is told when sorting reads the fields of its objects by reflection.
+    public interface ReadObserver {
+        void recordAllFieldsRead(Object value);
+    }
 
     private ValueOrder() {}
 
@@ -76,8 +82,17 @@ public final class ValueOrder {
 
     static <T> List<T> sorted(Collection<T> values) {
         var sortedValues = new ArrayList<>(values);
-        sortedValues.sort(ValueOrder::compare);
+        sortedValues.sort(ValueOrder::compareUnequal);
         return sortedValues;
+    }
+
+    /// Compares two elements of a set. Breaks ties by hash code, so that the order of insertion
+    /// does not show.
+    static int compareUnequal(@Nullable Object left, @Nullable Object right) {
+        int order = compare(left, right);
+        return order != 0
+                ? order
+                : Integer.compare(Objects.hashCode(left), Objects.hashCode(right));
     }
 
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
@@ -141,6 +156,10 @@ public final class ValueOrder {
     }
 
     private static int compareFields(Object left, Object right) {
+        if (left.getClass().getClassLoader() instanceof ReadObserver observer) {
+            observer.recordAllFieldsRead(left);
+            observer.recordAllFieldsRead(right);
+        }
         for (var field : fields(left.getClass())) {
             int fieldOrder = compare(read(field, left), read(field, right));
             if (fieldOrder != 0) {

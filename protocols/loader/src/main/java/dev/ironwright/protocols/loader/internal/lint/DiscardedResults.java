@@ -6,7 +6,9 @@ import dev.ironwright.protocols.Link;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Part;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.history.History;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.loader.internal.lint.ReachableCode.LocatedInstruction;
 
 import java.lang.classfile.Opcode;
@@ -68,6 +70,17 @@ record DiscardedResults(ReachableCode reachableCode) {
     private Optional<IneffectiveCode> findingFor(
             LocatedInstruction instruction, MemberRefEntry method) {
         boolean isModelCode = reachableCode.isCompiledWithProtocol(instruction.declaringClass());
+        if (method.owner().asInternalName().equals(ClassFiles.internalName(Values.class))) {
+            var name = method.name().stringValue();
+            return Optional.of(
+                    new IneffectiveCode(
+                            instruction.site(),
+                            "the result of %s(…) is discarded".formatted(name),
+                            ("Values.%s returns a new collection and changes nothing. Use the"
+                                            + " result, or remove the call.")
+                                    .formatted(name),
+                            isModelCode));
+        }
         return resultType(method)
                 .filter(type ->
                         isMustUseType(type) || (isModelCode && returnsModifiedCopy(method, type)))

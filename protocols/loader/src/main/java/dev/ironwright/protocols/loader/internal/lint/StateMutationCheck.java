@@ -120,7 +120,7 @@ final class StateMutationCheck {
                 file.siteOf(call),
                 "a step modifies its input state or message: "
                         + call.toString().lines().findFirst().orElse(""),
-                "Explored states share this collection. Modify a copy, and return a"
-                        + " new state that contains the copy.");
+                "Explored states share this collection. Return a new state with a changed"
+                        + " copy, such as the result of Values.plus, append or put.");
     }
 }
