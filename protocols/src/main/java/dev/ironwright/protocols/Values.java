@@ -41,13 +41,13 @@ public final class Values {
     private Values() {}
 
     /// Returns the set with an element added.
-    public static <T> Set<T> plus(Set<? extends T> set, T element) {
+    public static <T> Set<T> plus(Set<T> set, T element) {
         return StableSet.shrink(
                 CompactSet.<T>copyOf(set).plus(nonNull(element, "the element passed to plus")));
     }
 
     /// Returns the set without an element, which need not be present.
-    public static <T> Set<T> minus(Set<? extends T> set, T element) {
+    public static <T> Set<T> minus(Set<T> set, T element) {
         return StableSet.shrink(
                 CompactSet.<T>copyOf(set).minus(nonNull(element, "the element passed to minus")));
     }
@@ -102,14 +102,14 @@ public final class Values {
     }
 
     /// Returns the list with an element added at the end.
-    public static <T> List<T> append(List<? extends T> list, T element) {
+    public static <T> List<T> append(List<T> list, T element) {
         var elements = list.toArray(new Object[list.size() + 1]);
         elements[elements.length - 1] = nonNull(element, "the element passed to append");
         return listOf(elements);
     }
 
     /// Returns the list with an element added at the start.
-    public static <T> List<T> prepend(T element, List<? extends T> list) {
+    public static <T> List<T> prepend(T element, List<T> list) {
         return concat(List.of(nonNull(element, "the element passed to prepend")), list);
     }
 
@@ -124,7 +124,7 @@ public final class Values {
     /// Returns the list with a different element at an index.
     ///
     /// @throws IndexOutOfBoundsException if the list has no such index
-    public static <T> List<T> replace(List<? extends T> list, int index, T element) {
+    public static <T> List<T> replace(List<T> list, int index, T element) {
         var elements = list.toArray();
         elements[checkIndex(index, list, "replace")] =
                 nonNull(element, "the element passed to replace");
@@ -175,7 +175,7 @@ public final class Values {
     }
 
     /// Returns the map with a key added, or with a different value for the key.
-    public static <K, V> Map<K, V> put(Map<? extends K, ? extends V> map, K key, V value) {
+    public static <K, V> Map<K, V> put(Map<K, V> map, K key, V value) {
         return StableMap.shrink(
                 CompactMap.<K, V>copyOf(map)
                         .plus(
@@ -184,7 +184,7 @@ public final class Values {
     }
 
     /// Returns the map without a key, which need not be present.
-    public static <K, V> Map<K, V> remove(Map<? extends K, ? extends V> map, K key) {
+    public static <K, V> Map<K, V> remove(Map<K, V> map, K key) {
         return StableMap.shrink(
                 CompactMap.<K, V>copyOf(map).minus(nonNull(key, "the key passed to remove")));
     }

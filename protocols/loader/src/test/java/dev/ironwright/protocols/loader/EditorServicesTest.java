@@ -192,7 +192,8 @@ class EditorServicesTest {
         var text = "import static dev.ironwright.protocols.Values.*; class A { Object a = filt; }";
         var file = new SourceFile("A.java", text);
         var overloads = Completion.at(List.of(file), file, text.indexOf("; }"));
-        assertEquals(List.of("filter", "filter"), overloads.stream().map(Completion::name).toList());
+        assertEquals(
+                List.of("filter", "filter"), overloads.stream().map(Completion::name).toList());
         assertTrue(
                 overloads.stream().allMatch(it -> it.doc().contains("satisfy a condition")),
                 overloads::toString);
